@@ -239,6 +239,7 @@
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <!-- No links to other API documentation: the build needs no network for it. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>

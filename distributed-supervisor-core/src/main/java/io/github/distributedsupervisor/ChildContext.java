@@ -58,6 +58,14 @@ public interface ChildContext {
     DistributedSupervisor supervisor();
 
     /**
+     * The time of the cluster, by which schedules and reminders are due. All nodes have nearly the same time, even when
+     * the clocks of their machines differ.
+     *
+     * @return the current time
+     */
+    Instant now();
+
+    /**
      * Runs an action once, as if it were a message. An unchecked exception from the action is a crash.
      *
      * @param delay the time from now
@@ -97,7 +105,7 @@ public interface ChildContext {
      * #remind(String, Duration)}.
      *
      * @param name replaces the reminder of that name
-     * @param due the time, which becomes {@link Due#scheduledFor}
+     * @param due the {@linkplain #now time of the cluster}, which becomes {@link Due#scheduledFor}
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
      * @throws IllegalStateException when this is not called on the child's own thread
      */

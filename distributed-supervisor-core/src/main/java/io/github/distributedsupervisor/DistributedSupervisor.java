@@ -165,7 +165,7 @@ public interface DistributedSupervisor extends AutoCloseable {
 
     /**
      * Stops a child permanently and waits until it has stopped. It is not restarted, its state is deleted, and its name
-     * is free when this method returns.
+     * is free when this method returns. If its node was lost, this waits until that node can no longer run it.
      *
      * @param name the name
      * @return false when there was no such child
@@ -256,7 +256,8 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @param <R> the type of the answer
      * @return completes with the answer or with one of the exceptions of {@link #call(String, Object, Duration)}
      * @throws InvalidMessageException when the message cannot be encoded, or is too large
-     * @throws MailboxFullException when too many messages from this node are waiting
+     * @throws MailboxFullException when too many messages from this node are waiting, or too many answers wait
+     *     for callbacks that block
      */
     <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout);
 
@@ -397,7 +398,8 @@ public interface DistributedSupervisor extends AutoCloseable {
 
     /**
      * Moves all children of this node to other nodes, or stops them if there is no other node. Then stops the
-     * supervisor. Hazelcast keeps running. Idempotent.
+     * supervisor. Hazelcast keeps running. Idempotent. A child that is still busy after the drain timeout is
+     * interrupted, and moves when its method has returned. The threads of the supervisor stay until then.
      *
      * <p>Callers that are still waiting get an {@link IllegalStateException}, or an {@link OutcomeUnknownException}
      * when their request may have been executed. Later attempts to start, stop, call or look up a child fail with an

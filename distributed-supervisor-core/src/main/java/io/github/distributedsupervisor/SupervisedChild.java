@@ -30,7 +30,8 @@ public @interface SupervisedChild {
     /**
      * Whether the child handles the next message before the answer to the current one is complete. This matters only
      * when a handler returns a {@link java.util.concurrent.CompletionStage}. The handlers themselves still run one at a
-     * time.
+     * time. Complete each stage, for example with {@code orTimeout}: its message counts for the memory of the mailbox
+     * until then, even when the caller has stopped waiting.
      *
      * @return false by default: the next message waits for the answer
      */

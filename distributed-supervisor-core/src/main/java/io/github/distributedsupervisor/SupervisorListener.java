@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Receives events about the children of this node and about the nodes of the cluster.
  *
  * <p>A listener gets its events in order and one at a time, on a thread of this library. It may block: this delays
- * neither other listeners nor the children nor the shutdown. When 100,000 events are waiting for a listener, further
- * events are dropped and {@linkplain SupervisorStatistics#droppedEvents counted}. An exception is logged.
+ * neither other listeners nor the children nor the shutdown. The events that wait for a listener may take about 32 MB,
+ * which is 100,000 events without exceptions. Further events are dropped and {@linkplain
+ * SupervisorStatistics#droppedEvents counted}. An exception of the listener is logged.
  */
 public interface SupervisorListener {
 

@@ -281,7 +281,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     /**
      * Limits the size of messages and states. Larger messages, answers and arguments are refused with a {@link
      * MessageTooLargeException}. A larger state is refused as a checkpoint, and a child moves without it. Immutable
-     * messages to children of the same node are passed by reference and have no limit.
+     * messages to children of the same node are passed by reference and have no limit, unless their records are
+     * nested deeply.
      *
      * @param newMaxMessageSize in bytes, for a message, an answer, or the arguments of a child
      * @param newMaxStateSize in bytes, for the state of a child

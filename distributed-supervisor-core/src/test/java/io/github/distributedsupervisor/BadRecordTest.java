@@ -175,6 +175,20 @@ class BadRecordTest {
         assertShownAndRefused();
     }
 
+    @Test
+    void otherChildStartsWhenLoadingOneRowHangs() {
+        cluster = TestCluster.of(1, builder -> builder.store(store));
+        cluster.startCounters(2);
+        cluster.killAll();
+        store.locked = "counter-0";
+
+        cluster = TestCluster.of(1, builder -> builder.store(store));
+
+        await().untilAsserted(() -> assertThat(cluster.children().values())
+                .extracting(ChildInfo::status)
+                .containsExactly(ChildStatus.UNREADABLE, ChildStatus.RUNNING));
+    }
+
     @ParameterizedTest
     @EnumSource(Entry.class)
     void badMapEntryHarmsNoOtherChild(Entry bad) {

@@ -95,4 +95,14 @@ class ClearedRecordsTest {
         }
         NAMES.forEach(name -> assertThat(call(name)).isEqualTo(2L));
     }
+
+    @Test
+    void firstCallFindsChildOnAnotherNode() {
+        String name = TestCluster.nameWhere("remote-", cluster.nodes.get(1).supervisor()::isMine);
+        cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
+
+        cluster.records().clear();
+
+        assertThat(cluster.first().<Long>call(name, "increment", PATIENCE)).isEqualTo(1L);
+    }
 }

@@ -134,6 +134,7 @@ class ContainmentTest {
             return cluster.first()
                     .startChild(ChildSpec.of(MischievousChild.class)
                             .name(BAD)
+                            .intensity(2, Duration.ofMinutes(1))
                             .preferredNode(cluster.nodes.get(3).self().name()));
         }
 
@@ -157,9 +158,10 @@ class ContainmentTest {
 
         void crash() {
             ChildRef child = start();
-            for (int i = 0; i < 3; i++) {
+            await().until(() -> {
                 child.callAsync("throw it");
-            }
+                return cluster.first().whereis(BAD).orElseThrow().status() == ChildStatus.QUARANTINED;
+            });
         }
 
         /** A node finds this row when it takes over partitions and looks for rows without a record. */

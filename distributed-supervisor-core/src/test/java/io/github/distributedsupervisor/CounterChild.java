@@ -37,6 +37,9 @@ public class CounterChild implements Child, Stateful<Long> {
         if (message.equals("increment")) {
             return ++count;
         }
+        if (message.equals("checkpoint")) {
+            context.checkpoint();
+        }
         if (message.equals("crash")) {
             throw new IllegalStateException("as told");
         }

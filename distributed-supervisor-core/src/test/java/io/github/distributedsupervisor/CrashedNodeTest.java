@@ -12,9 +12,12 @@ import com.hazelcast.jet.impl.util.Util;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +53,36 @@ class CrashedNodeTest {
             for (int i = 0; i < COUNT; i++) {
                 assertThat(cluster.first().whereis("counter-" + i)).isPresent();
             }
+        }
+    }
+
+    /** Counts the runs of its timer. */
+    @SupervisedChild("ticking")
+    static class TickingChild implements Child {
+        static final List<AtomicLong> TICKS = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void onStart(ChildContext context) {
+            AtomicLong ticks = new AtomicLong();
+            TICKS.add(ticks);
+            context.scheduleAtFixedRate(Duration.ZERO, Duration.ofMillis(10), ticks::incrementAndGet);
+        }
+    }
+
+    @Test
+    void timersStopWhenTheirHazelcastMemberEnds() {
+        try (TestCluster cluster = TestCluster.of(2, builder -> builder.childType(TickingChild.class))) {
+            TestCluster.Node ended = cluster.nodes.get(1);
+            String name = TestCluster.nameWhere("ticks-", ended.supervisor()::isMine);
+            cluster.first().startChild(ChildSpec.of(TickingChild.class).name(name));
+
+            OutOfMemoryHandlerHelper.tryShutdown(((HazelcastInstanceProxy) ended.hazelcast()).getOriginal());
+
+            await().until(() -> TickingChild.TICKS.size() == 2);
+            long last = TickingChild.TICKS.get(0).get();
+            long soon = TickingChild.TICKS.get(1).get();
+            await().until(() -> TickingChild.TICKS.get(1).get() > soon + 10);
+            assertThat(TickingChild.TICKS.get(0)).hasValue(last);
         }
     }
 

@@ -168,8 +168,9 @@ class HostKillerTest {
     @Test
     void threeQuickCrashesQuarantineNoChild() {
         startNodesAndCounters(5, 0); // waits until the partitions are spread
+        int children = Integer.getInteger("stampede.children", 400);
         List<ChildSpec> specs = new ArrayList<>();
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < children; i++) {
             specs.add(ChildSpec.of(CounterChild.class).name("counter-" + i));
         }
         cluster.first().startChildren(specs);
@@ -179,7 +180,9 @@ class HostKillerTest {
             await().pollDelay(Duration.ofMillis(1_700)).until(() -> true);
         }
 
-        await().until(() -> cluster.children().size() == 400 && cluster.allRunning());
+        long begin = System.nanoTime();
+        await().until(() -> cluster.children().size() == children && cluster.allRunning());
+        System.out.println("STAMPEDE children=" + children + " waited_ms=" + (System.nanoTime() - begin) / 1_000_000);
         assertThat(quarantined).isEmpty();
     }
 

@@ -35,4 +35,20 @@ class IdleClusterTest {
             await().untilAsserted(() -> assertThat(reads(cluster)).isGreaterThan(before));
         }
     }
+
+    @Test
+    void checkpointsDoNotMakeNodesReadRecords() {
+        try (TestCluster cluster = TestCluster.of(1)) {
+            cluster.startCounters(1);
+
+            await().until(() -> {
+                long before = reads(cluster);
+                long end = System.nanoTime() + TestCluster.SWEEP.multipliedBy(4).toNanos();
+                while (System.nanoTime() < end) {
+                    cluster.first().call("counter-0", "checkpoint");
+                }
+                return reads(cluster) == before;
+            });
+        }
+    }
 }

@@ -44,7 +44,7 @@ class LateClaimTest {
     @Test
     void lateClaimIsRefusedAfterMemberLoss() throws Exception {
         await().until(() -> claimant.getPartitionService().isClusterSafe());
-        Set<String> all = members();
+        Registry.Condition all = members();
         List<ChildRecord> created = new ArrayList<>();
         for (HazelcastInstance owner : List.of(claimant, other)) {
             String name = TestCluster.nameWhere("child-", each -> owns(owner, each));
@@ -74,6 +74,19 @@ class LateClaimTest {
         assertThat(none.current()).isNull();
     }
 
+    @Test
+    void claimIsRefusedWhileHostIsMember() throws Exception {
+        String host = lost.getCluster().getLocalMember().getUuid().toString();
+        Registry.Condition hostIsGone = new Registry.Condition(Set.of(), Set.of(host));
+        ChildRecord record =
+                registry.create(null, recordOf("ann"), members()).get().current();
+
+        Outcome early = registry.compareAndSet(record, record.claimedBy("claimant", 2), hostIsGone)
+                .get(10, TimeUnit.SECONDS);
+
+        assertThat(early.applied()).isFalse();
+    }
+
     private static ChildRecord recordOf(String name) {
         StoredSpec spec =
                 new StoredSpec("type", name, new byte[0], Restart.PERMANENT, Shutdown.timeout(Duration.ofSeconds(1)));
@@ -85,9 +98,10 @@ class LateClaimTest {
         return member.getCluster().getLocalMember().equals(owner);
     }
 
-    private Set<String> members() {
-        return claimant.getCluster().getMembers().stream()
+    private Registry.Condition members() {
+        Set<String> members = claimant.getCluster().getMembers().stream()
                 .map(member -> member.getUuid().toString())
                 .collect(Collectors.toSet());
+        return new Registry.Condition(members, Set.of());
     }
 }

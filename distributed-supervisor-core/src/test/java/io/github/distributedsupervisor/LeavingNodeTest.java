@@ -51,24 +51,71 @@ class LeavingNodeTest {
         assertThat(CounterChild.EVER_TWO).doesNotContain(name);
     }
 
-    @Test
-    void childStartsElsewhereAfterStuckHandlerEnds() {
-        String name = TestCluster.nameWhere("stubborn-", leaving.supervisor()::isMine);
+    /** Starts a child on the leaving node and blocks it. */
+    private ChildRef startStuckChild() {
+        return startStuckChild(Shutdown.timeout(Duration.ofMillis(100)));
+    }
+
+    private ChildRef startStuckChild(Shutdown shutdown) {
         ChildRef child = cluster.first()
                 .startChild(ChildSpec.of(StubbornChild.class)
-                        .name(name)
-                        .shutdown(Shutdown.timeout(Duration.ofMillis(100))));
+                        .name(TestCluster.nameWhere("stubborn-", leaving.supervisor()::isMine))
+                        .shutdown(shutdown));
         child.callAsync("insist");
         await().until(() -> StubbornChild.entered.getCount() == 0);
+        return child;
+    }
+
+    @Test
+    void childStartsElsewhereAfterStuckHandlerEnds() {
+        ChildRef child = startStuckChild();
 
         assertThat(leaving.supervisor().drain(Duration.ofSeconds(15))).isFalse();
+        assertThat(leaving.supervisor().drain(Duration.ofSeconds(15)))
+                .as("the second time")
+                .isFalse();
         assertThat(leaving.supervisor().statistics().abandonedChildren()).isEqualTo(1);
         await().during(TestCluster.SWEEP.multipliedBy(3))
-                .until(() -> List.of(leaving.id(), "").contains(hostOf(name)));
+                .until(() -> List.of(leaving.id(), "").contains(hostOf(child.name())));
+        assertThat(cluster.first().nodes()).as("nodes that a quorum must count").hasSize(3);
 
         StubbornChild.released.countDown();
         await().untilAsserted(() -> assertThat(child.<String>call("hello")).isEqualTo("hello!"));
-        assertThat(hostOf(name)).isNotEqualTo(leaving.id());
+        assertThat(hostOf(child.name())).isNotEqualTo(leaving.id());
+    }
+
+    @Test
+    void closedNodeKeepsStuckChild() {
+        ChildRef child = startStuckChild();
+
+        leaving.supervisor().close();
+
+        await().during(TestCluster.SWEEP.multipliedBy(3))
+                .until(() -> List.of(leaving.id(), "").contains(hostOf(child.name())));
+        leaving.hazelcast().shutdown();
+        await().ignoreExceptions().until(() -> child.<String>call("hello").equals("hello!"));
+    }
+
+    @Test
+    void closedNodeHandsOffChildWhenHandlerEnds() {
+        ChildRef child = startStuckChild();
+        leaving.supervisor().close();
+
+        StubbornChild.released.countDown();
+
+        await().ignoreExceptions().until(() -> child.<String>call("hello").equals("hello!"));
+    }
+
+    @Test
+    void closeInterruptsChildWithoutShutdownLimit() {
+        ChildRef child = startStuckChild(Shutdown.infinity());
+        leaving.supervisor().drain(Duration.ofMillis(200));
+
+        leaving.supervisor().close();
+
+        await().until(() -> StubbornChild.INTERRUPTIONS.get() > 0);
+        StubbornChild.released.countDown();
+        await().ignoreExceptions().until(() -> child.<String>call("hello").equals("hello!"));
     }
 
     /** Ends by itself after its only message. */

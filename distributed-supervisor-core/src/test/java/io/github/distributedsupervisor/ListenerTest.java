@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class ListenerTest {
 
@@ -337,5 +341,37 @@ class ListenerTest {
         assertThatThrownBy(insistence::join)
                 .hasCauseInstanceOf(OutcomeUnknownException.class)
                 .hasMessageContaining("abandoned");
+    }
+
+    @Test
+    void largeExceptionsFillQueueOfBlockedListener() {
+        Logger crashes = (Logger) LoggerFactory.getLogger(ChildHost.class);
+        crashes.setLevel(Level.OFF);
+        String large = "x".repeat(9_000_000);
+        Child crashing = new Child() {
+            @Override
+            public void onCast(Object message) {
+                throw new IllegalStateException(large);
+            }
+        };
+        CompletableFuture<Boolean> free = new CompletableFuture<>();
+        SupervisorListener blocked = new SupervisorListener() {
+            @Override
+            public void childStarted(ChildId id, String type, StartReason reason) {
+                free.join();
+            }
+        };
+        try (TestCluster cluster = TestCluster.of(
+                1,
+                builder -> builder.childType("crashing", arguments -> crashing).listener(blocked))) {
+            for (int i = 0; i < 5; i++) {
+                cluster.first().startChild(ChildSpec.of("crashing")).cast("crash");
+            }
+
+            await().until(() -> cluster.first().statistics().droppedEvents() > 0);
+        } finally {
+            free.complete(true);
+            crashes.setLevel(null);
+        }
     }
 }

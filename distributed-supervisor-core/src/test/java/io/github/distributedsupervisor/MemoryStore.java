@@ -25,6 +25,9 @@ public final class MemoryStore implements ChildStore {
     /** {@code load} fails when this name is requested, alone or with others. */
     volatile @Nullable String unloadable;
 
+    /** {@code load} hangs when this name is requested, until its thread is interrupted. */
+    volatile @Nullable String locked;
+
     /** Only {@code save} waits for it. */
     volatile CountDownLatch gate = new CountDownLatch(0);
     /** A call made while this is true never returns, even when it becomes false again. */
@@ -47,6 +50,9 @@ public final class MemoryStore implements ChildStore {
         enter();
         if (unloadable != null && names.contains(unloadable)) {
             throw new IllegalStateException("bad sector");
+        }
+        while (locked != null && names.contains(locked) && !Thread.interrupted()) {
+            LockSupport.park();
         }
         Map<String, byte[]> found = new HashMap<>();
         for (String name : names) {

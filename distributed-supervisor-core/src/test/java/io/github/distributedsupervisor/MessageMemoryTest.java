@@ -7,12 +7,17 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.DistributedObject;
 import com.hazelcast.map.IMap;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,6 +38,26 @@ class MessageMemoryTest {
 
     private record Note(int number, String text) {}
 
+    private record Chain(String text, @Nullable Chain next) {}
+
+    @SupervisedChild(value = "silent", reentrant = true)
+    static final class SilentChild implements Child {
+        static final AtomicInteger CALLS = new AtomicInteger();
+
+        @Override
+        public Object onCall(Object message) {
+            CALLS.incrementAndGet();
+            return new CompletableFuture<>();
+        }
+    }
+
+    static final class VerboseChild implements Child {
+        @Override
+        public Object onCall(Object message) {
+            return new byte[LARGE];
+        }
+    }
+
     private static final class SlowChild implements Child {
         @Override
         public void onStart(ChildContext context) throws InterruptedException {
@@ -47,6 +72,8 @@ class MessageMemoryTest {
                 builder -> builder.childType(MischievousChild.class)
                         .childType("job", arguments -> new FragileChild())
                         .childType("slow", arguments -> new SlowChild())
+                        .childType(SilentChild.class)
+                        .childType(VerboseChild.class)
                         .messageMemory(LIMIT));
         supervisor = cluster.first();
     }
@@ -70,12 +97,17 @@ class MessageMemoryTest {
         return switch (kind) {
             case "bytes" -> i -> new byte[LARGE];
             case "text" -> i -> "x".repeat(LARGE);
+            case "nested" ->
+                i -> Stream.iterate(new Chain("x".repeat(LARGE), null), next -> new Chain("", next))
+                        .skip(5)
+                        .findFirst()
+                        .orElseThrow();
             default -> i -> new Note(i, "x".repeat(LARGE));
         };
     }
 
     @ParameterizedTest
-    @CsvSource({"bytes, true", "bytes, false", "text, true", "record, true"})
+    @CsvSource({"bytes, true", "bytes, false", "text, true", "record, true", "nested, true"})
     void refusesLargeMessagesBeforeMemoryIsFull(String kind, boolean here) {
         ChildRef flooded = start("flooded-", here);
         ChildRef other = start("beside-flooded-", here);
@@ -97,7 +129,9 @@ class MessageMemoryTest {
         MischievousChild.released.countDown();
         int all = accepted;
         await().untilAsserted(() -> assertThat(MischievousChild.CASTS).hasValue(all));
-        flooded.cast(new byte[LARGE]);
+        // this node gets the memory back when it hears that the casts were accepted, which can be after their execution
+        await().ignoreExceptionsInstanceOf(MailboxFullException.class)
+                .untilAsserted(() -> flooded.cast(new byte[LARGE]));
         supervisor.terminateChild(flooded);
         supervisor.terminateChild(other);
     }
@@ -157,6 +191,66 @@ class MessageMemoryTest {
 
         await().until(() -> supervisor.children().keySet().stream().noneMatch(name -> name.startsWith("job-")));
         assertThat(memoryOfRecords()).isLessThan(jobs * 5_000L);
+    }
+
+    @Test
+    void hangingChildDoesNotKeepExpiredMessages() {
+        ChildRef hanging = start("hanging-", true);
+        hanging.cast("block");
+        await().until(() -> waitingFor(hanging) == 0);
+
+        assertThatThrownBy(() -> hanging.call(new byte[LARGE], Duration.ofMillis(50)))
+                .isInstanceOf(SupervisorException.class);
+
+        await().until(() -> waitingFor(hanging) == 0);
+    }
+
+    private static long waitingFor(ChildRef child) {
+        return supervisor
+                .operations()
+                .child(child.name())
+                .orElseThrow()
+                .mailbox()
+                .size();
+    }
+
+    @Test
+    void unansweredCallsOfReentrantChildAreLimited() {
+        ChildRef silent = supervisor.startChild(ChildSpec.of(SilentChild.class).shutdown(Shutdown.brutalKill()));
+        int size = LIMIT / 10;
+
+        for (int i = 0; i < 20; i++) {
+            assertThatThrownBy(() -> silent.call(new byte[size], Duration.ofMillis(50)))
+                    .isInstanceOf(SupervisorException.class);
+        }
+
+        supervisor.terminateChild(silent);
+        assertThat(SilentChild.CALLS).hasValueLessThan(LIMIT / size);
+    }
+
+    @Test
+    void blockedCallbacksStopOnlyAsynchronousCalls() {
+        ChildRef verbose = supervisor.startChild(ChildSpec.of(VerboseChild.class));
+        Thread test = Thread.currentThread();
+        Semaphore blocked = new Semaphore(0);
+        int calls = 1_000;
+        try {
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < calls; i++) {
+                            verbose.callAsync("talk")
+                                    .thenRun(() ->
+                                            blocked.acquireUninterruptibly(Thread.currentThread() == test ? 0 : 1));
+                            verbose.call("talk");
+                        }
+                    })
+                    .isInstanceOf(MailboxFullException.class)
+                    .hasMessageContaining("callbacks");
+
+            assertThat(start("beside-callbacks-", true).<String>call("hello")).isEqualTo("done");
+        } finally {
+            blocked.release(calls);
+        }
+        await().ignoreExceptions().until(() -> verbose.callAsync("talk").join() != null);
     }
 
     private static long memoryOfRecords() {

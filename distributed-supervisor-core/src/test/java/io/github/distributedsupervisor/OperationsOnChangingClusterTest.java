@@ -170,10 +170,12 @@ class OperationsOnChangingClusterTest {
             SilentNode silent = new SilentNode(id);
             Transport transport = new HazelcastTransport(member, "default", new ForbiddenCodec(), SizeLimits.NONE);
             transport.attach(silent);
-            // the other nodes may have noted that this member has no supervisor; then it must announce itself
-            transport.control(cluster.nodes.get(0).id(), NodeRequest.announce(silent.announcement("")));
             DistributedSupervisor first = cluster.first();
-            await().until(() -> first.nodes().size() == 3);
+            // repeated as by a real node, because the other one may not know this member yet
+            await().until(() -> {
+                transport.control(cluster.nodes.get(0).id(), NodeRequest.announce(silent.announcement("")));
+                return first.nodes().size() == 3;
+            });
             ChildPage page = first.operations().children(ChildQuery.ALL);
             SupervisorOverview overview = first.operations().overview();
 

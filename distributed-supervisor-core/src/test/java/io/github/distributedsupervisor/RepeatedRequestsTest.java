@@ -102,6 +102,7 @@ class RepeatedRequestsTest {
         await().until(() -> STORE.blocked.get() > 0); // the store is saving its record
 
         CompletableFuture<NodeReply> stopped = send(NodeRequest.about(NodeRequest.Kind.STOP, name, incarnation));
+        assertThat(supervisor.terminateChild(new ChildId(name, incarnation))).isFalse();
         await().during(Duration.ofMillis(300)).until(() -> !stopped.isDone());
         saving.countDown();
 

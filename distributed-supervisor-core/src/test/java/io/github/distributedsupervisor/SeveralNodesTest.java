@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -216,7 +215,7 @@ class SeveralNodesTest {
                     .get(cluster.first().isMine(spec.name()) ? 1 : 0)
                     .id();
 
-            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Set.of())
+            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Registry.Condition.NONE)
                     .get(10, TimeUnit.SECONDS);
 
             await().untilAsserted(() ->

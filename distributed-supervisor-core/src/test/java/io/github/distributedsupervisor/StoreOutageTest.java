@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -16,6 +17,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +66,13 @@ class StoreOutageTest {
                         .mapToObj(i -> ChildSpec.of(LedgerChild.class).name("book-" + i))
                         .toList());
         await().until(() -> cluster.children().size() == count && cluster.allRunning());
+    }
+
+    private void addAndKeep(int count) {
+        CompletableFuture.allOf(IntStream.range(0, count)
+                        .mapToObj(i -> cluster.first().callAsync("book-" + i, "add and keep"))
+                        .toArray(CompletableFuture[]::new))
+                .join();
     }
 
     /** Repeats the start, because it fails until the coordinator has read the store. */
@@ -144,10 +153,7 @@ class StoreOutageTest {
         startLedgers(60);
         cluster.letChildrenRunWell();
         store.hanging = true;
-        CompletableFuture.allOf(IntStream.range(0, 60)
-                        .mapToObj(i -> cluster.first().callAsync("book-" + i, "add and keep"))
-                        .toArray(CompletableFuture[]::new))
-                .join();
+        addAndKeep(60);
         store.hanging = false;
 
         cluster.nodes.remove(2).crash();
@@ -163,12 +169,15 @@ class StoreOutageTest {
         start(3);
         startLedgers(30);
         cluster.letChildrenRunWell();
-        cluster.first().call("book-1", "add and keep");
         store.hanging = true;
+        addAndKeep(30);
 
         cluster.nodes.remove(2).crash();
 
         await().until(() -> cluster.children().size() == 30 && cluster.allRunning());
+        for (int i = 0; i < 30; i++) {
+            assertThat(cluster.first().<Long>call("book-" + i, "total")).isEqualTo(1L);
+        }
         assertThatThrownBy(() -> cluster.first().call("book-1", "crash")).isInstanceOf(SupervisorException.class);
         assertThat(cluster.first().<Long>call("book-1", "total")).isEqualTo(1L);
         assertThat(cluster.first().terminateChild("book-2")).isTrue();
@@ -243,6 +252,21 @@ class StoreOutageTest {
     }
 
     @Test
+    void secondCallerLearnsThatStoreRefusedStart() {
+        start(2);
+        store.gate = new CountDownLatch(1);
+        cluster.first().startChildAsync(ChildSpec.of(CounterChild.class).name("ann"));
+        await().until(() -> store.blocked.get() == 1);
+
+        CompletableFuture<ChildRef> second = cluster.first().getOrStartAsync("ann", ChildSpec.of(CounterChild.class));
+        store.refused = "ann";
+        await().during(Duration.ofMillis(100)).until(() -> !second.isDone());
+        store.gate.countDown();
+
+        assertThatThrownBy(second::join).hasCauseInstanceOf(ChildStartException.class);
+    }
+
+    @Test
     void newNodeTakesChildrenWhileStoreHangs() {
         start(2);
         startLedgers(20);
@@ -255,5 +279,57 @@ class StoreOutageTest {
 
         await().until(() -> cluster.children().size() == 20 && cluster.allRunning());
         assertThat(cluster.first().<Long>call("book-7", "add and keep")).isEqualTo(1L);
+    }
+
+    @Test
+    void getOrStartFindsRunningChildWhileStoreFails() {
+        start(3);
+        String name = TestCluster.nameWhere("running-", cluster.nodes.get(1).supervisor()::isMine);
+        ChildSpec spec = ChildSpec.of(CounterChild.class);
+        cluster.first().getOrStart(name, spec);
+
+        store.failing = true;
+        cluster.nodes.remove(2).crash();
+        await().until(() -> cluster.nodes.stream()
+                .allMatch(node -> node.supervisor().nodes().size() == 2));
+
+        cluster.nodes.forEach(
+                node -> assertThat(node.supervisor().getOrStart(name, spec).<Long>call("count"))
+                        .isZero());
+    }
+
+    @Test
+    void childInUnreadStoreIsNotReportedMissing() {
+        start(1);
+        cluster.startCounters(1);
+        cluster.killAll();
+        store.failing = true;
+        start(1);
+
+        assertThatThrownBy(() -> cluster.first().terminateChild("counter-0")).hasMessageContaining("disk full");
+        assertThatThrownBy(() -> cluster.first().call("counter-0", "count"))
+                .isInstanceOf(ChildUnavailableException.class)
+                .hasMessageContaining("disk full");
+    }
+
+    @Test
+    void savedRecordsOfEndedChildrenFreeTheirMemory() {
+        cluster = TestCluster.of(1, builder -> builder.store(store).childType("job", arguments -> new FragileChild()));
+        int jobs = 200;
+        byte[] argument = new byte[900_000];
+        long before = usedHeap();
+
+        for (int i = 0; i < jobs; i++) {
+            cluster.first()
+                    .terminateChild(
+                            cluster.first().startChild(ChildSpec.of("job").args(argument)));
+        }
+
+        assertThat(usedHeap() - before).isLessThan(jobs / 2L * argument.length);
+    }
+
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

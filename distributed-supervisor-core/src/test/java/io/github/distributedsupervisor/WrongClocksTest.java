@@ -15,7 +15,7 @@ class WrongClocksTest {
 
     private static final long HOUR = Duration.ofMinutes(61).toMillis();
 
-    private final TestCluster cluster = new TestCluster(builder -> builder);
+    private TestCluster cluster = new TestCluster(builder -> builder);
 
     @AfterEach
     void stop() {
@@ -59,10 +59,12 @@ class WrongClocksTest {
         assertThat(incarnationOf(cluster.first().startChild(spec))).isGreaterThan(before);
     }
 
-    @Test
-    void rebuiltSupervisorWorksAfterClockWasSetBack() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void rebuiltSupervisorWorksAfterClockWasSetBack(long hoursAhead) {
+        cluster = new TestCluster(builder -> builder.sweepInterval(Duration.ofSeconds(20)));
         cluster.add();
-        AtomicLong wrongMillis = new AtomicLong();
+        AtomicLong wrongMillis = new AtomicLong(hoursAhead * HOUR);
         TestCluster.Node node = cluster.add(cluster.clock(wrongMillis::get));
         ChildRef child =
                 cluster.first().startChild(ChildSpec.of(RecordingChild.class).name("recording"));
@@ -70,11 +72,30 @@ class WrongClocksTest {
         node.supervisor().close();
         cluster.nodes.remove(node);
 
-        wrongMillis.set(-HOUR);
+        wrongMillis.addAndGet(-HOUR);
         TestCluster.Node again = cluster.add(node.hazelcast());
 
         await().untilAsserted(() -> assertThat(cluster.first().nodes()).hasSize(2));
         assertThat(again.supervisor().<Integer>call(child.name(), "size")).isEqualTo(1);
+    }
+
+    @Test
+    void survivorSavesTerminationDespiteDifferentClocks() {
+        MemoryStore store = new MemoryStore();
+        cluster = new TestCluster(builder -> builder.store(store));
+        cluster.add(cluster.clock(() -> -HOUR));
+        TestCluster.Node dying = cluster.add();
+        await().until(cluster::partitionsSpread);
+        String name = TestCluster.nameWhere("ended-", dying.supervisor()::isMine);
+        cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
+        store.refused = name;
+        cluster.first().terminateChild(name);
+
+        dying.crash();
+        dying.supervisor().close();
+        store.refused = null;
+
+        await().until(() -> store.children.get(name).removed());
     }
 
     private static long incarnationOf(ChildRef child) {

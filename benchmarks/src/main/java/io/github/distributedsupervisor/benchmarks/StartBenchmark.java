@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Starts children on three processes, calls each once, lets them idle, then kills one process. Prints the starts per
- * second, the CPU time of one start in all processes, the calls per second, the CPU load of an idle process, and the
- * time until all children run again.
+ * second, the CPU time of one start in all processes, the heap that a child takes in each process, the calls per second,
+ * the CPU load of an idle process, and the time until all children run again.
  */
 public final class StartBenchmark {
 
@@ -46,6 +47,7 @@ public final class StartBenchmark {
             Thread.sleep(2_000); // until partitions have moved
             double idleBefore = idlePercent(others.get(0));
             start(supervisor, "warm", BATCH);
+            long heapBefore = heap();
             List<Double> rates = new ArrayList<>();
             Duration cpuBefore = cpu(others);
             int children = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50_000;
@@ -53,15 +55,17 @@ public final class StartBenchmark {
                 rates.add(start(supervisor, "child-" + done, BATCH));
             }
             long cpuMicros = cpu(others).minus(cpuBefore).toMillis() * 1_000 / (rates.size() * (long) BATCH);
+            long heapPerChild = (heap() - heapBefore) / (rates.size() * (long) BATCH);
             double callsPerSecond = callAll(supervisor, children);
             double idleAfter = idlePercent(others.get(0));
-            double seconds = failover(supervisor, others.get(1));
+            double seconds = failover(supervisor, others.get(1), children + BATCH);
             System.out.printf(
                     Locale.ROOT,
-                    "BENCHMARK start children=%d starts_per_s=%.0f cpu_us_per_start=%d calls_per_s=%.0f idle_core_percent_without=%.1f with=%.1f failover_s=%.1f%n",
+                    "BENCHMARK start children=%d starts_per_s=%.0f cpu_us_per_start=%d heap_bytes_per_child=%d calls_per_s=%.0f idle_core_percent_without=%.1f with=%.1f failover_s=%.1f%n",
                     children + BATCH,
                     Rounds.median(rates),
                     cpuMicros,
+                    heapPerChild,
                     callsPerSecond,
                     idleBefore,
                     idleAfter,
@@ -94,6 +98,19 @@ public final class StartBenchmark {
         return children * 1e9 / (System.nanoTime() - begin);
     }
 
+    /** The bytes that this process uses. The least of several values, because a sweep holds records for a moment. */
+    private static long heap() throws InterruptedException {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 3; i++) {
+            Thread.sleep(1_500);
+            System.gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
+    }
+
     /** The processor time that this process and the others have used so far. */
     private static Duration cpu(List<Process> others) {
         return Stream.concat(Stream.of(ProcessHandle.current()), others.stream().map(Process::toHandle))
@@ -110,17 +127,18 @@ public final class StartBenchmark {
         return 100.0 * after.minus(before).toMillis() / IDLE.toMillis();
     }
 
-    private static double failover(DistributedSupervisor supervisor, Process victim) throws InterruptedException {
+    private static double failover(DistributedSupervisor supervisor, Process victim, int children)
+            throws InterruptedException {
         long begin = System.nanoTime();
         victim.destroyForcibly();
-        while (supervisor.nodes().size() == PROCESSES || !allRun(supervisor)) {
+        while (supervisor.nodes().size() == PROCESSES || running(supervisor) < children) {
             Thread.sleep(50);
         }
         return (System.nanoTime() - begin) / 1e9;
     }
 
-    private static boolean allRun(DistributedSupervisor supervisor) {
-        var counts = supervisor.operations().overview().children();
-        return counts.of(ChildStatus.RUNNING) == counts.total();
+    /** Does not use the total, which lacks the children of the killed process until their records are read. */
+    private static long running(DistributedSupervisor supervisor) {
+        return supervisor.operations().overview().children().of(ChildStatus.RUNNING);
     }
 }

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
-import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -24,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the coordinators of names to start children. */
@@ -31,57 +31,55 @@ final class ChildStarter {
 
     private final CoordinatorClient coordinators;
     private final ChildTypes types;
-    private final ChildHost host;
+    private final Predicate<String> runsHere;
     private final Function<String, ChildRef> refs;
-    private final Executor callbacks;
     private final SharedSpace space;
     private final SharedSpace.Part starting;
     private final Duration timeout;
 
     /**
-     * @param callbacks completes the futures that callers get
+     * @param runsHere tells whether this node runs a child
      * @param space the memory for messages that this node sends; the arguments of starting children use it too
      */
     ChildStarter(
             CoordinatorClient coordinators,
             ChildTypes types,
-            ChildHost host,
+            Predicate<String> runsHere,
             Function<String, ChildRef> refs,
-            Executor callbacks,
             SharedSpace space,
             Duration timeout) {
         this.coordinators = coordinators;
         this.types = types;
-        this.host = host;
+        this.runsHere = runsHere;
         this.refs = refs;
-        this.callbacks = callbacks;
         this.space = space;
         this.starting = space.part();
         this.timeout = timeout;
     }
 
-    CompletableFuture<ChildRef> start(ChildSpec spec) {
-        return start(named(spec), false);
+    /** @param completer completes the future */
+    CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
+        return start(named(spec), false, completer);
     }
 
     /** Returns a reference to the child with this name. Starts the child if there is none. */
-    CompletableFuture<ChildRef> getOrStart(ChildSpec spec) {
+    CompletableFuture<ChildRef> getOrStart(ChildSpec spec, Executor completer) {
         String name = spec.name().orElseThrow();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
-        return host.hosts(name) ? CompletableFuture.completedFuture(refs.apply(name)) : start(spec, true);
+        return runsHere.test(name) ? CompletableFuture.completedFuture(refs.apply(name)) : start(spec, true, completer);
     }
 
-    CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs) {
+    CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
-        return new BulkStart(named, this::start, callbacks).run();
+        return new BulkStart(named, spec -> start(spec, Runnable::run), completer).run();
     }
 
     private static ChildSpec named(ChildSpec spec) {
         return spec.name().isPresent() ? spec : spec.name(UUID.randomUUID().toString());
     }
 
-    private CompletableFuture<ChildRef> start(ChildSpec spec, boolean orGet) {
+    private CompletableFuture<ChildRef> start(ChildSpec spec, boolean orGet, Executor completer) {
         ChildRef ref = refs.apply(spec.name().orElseThrow());
         StoredSpec stored = types.stored(spec, ref.name());
         CompletableFuture<ChildRef> started = new CompletableFuture<>();
@@ -93,10 +91,14 @@ final class ChildStarter {
                             + " of child '" + ref.name()
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
-        started.whenCompleteAsync((child, failure) -> starting.release(size), Runnable::run);
         coordinators
                 .ask(NodeRequest.start(stored, UUID.randomUUID()), timeout)
-                .whenCompleteAsync((reply, failure) -> answer(spec, ref, orGet, started, reply, failure), callbacks);
+                .whenCompleteAsync(
+                        (reply, failure) -> {
+                            starting.release(size);
+                            answer(spec, ref, orGet, started, reply, failure);
+                        },
+                        completer);
         return started;
     }
 

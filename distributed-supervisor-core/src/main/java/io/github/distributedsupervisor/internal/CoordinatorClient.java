@@ -127,11 +127,7 @@ final class CoordinatorClient {
     private void again(
             NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result, @Nullable String why) {
         if (Time.SYSTEM.millis() + pause >= deadline) {
-            String shortage = directory.shortage();
-            result.completeExceptionally(new ChildUnavailableException(
-                    request.kind() + " of child '" + request.name() + "' was not answered in time ("
-                            + (shortage == null ? why : shortage)
-                            + "); it may still happen, look it up before you repeat it"));
+            result.completeExceptionally(tooLate(request.kind() + " of child '" + request.name() + "'", why));
             return;
         }
         try {
@@ -143,6 +139,12 @@ final class CoordinatorClient {
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(closedFailure());
         }
+    }
+
+    ChildUnavailableException tooLate(String request, @Nullable String why) {
+        String shortage = directory.shortage();
+        return new ChildUnavailableException(request + " was not answered in time ("
+                + (shortage == null ? why : shortage) + "); it may still happen, look it up before you repeat it");
     }
 
     /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */

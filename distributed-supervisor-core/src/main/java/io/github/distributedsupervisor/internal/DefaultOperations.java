@@ -366,10 +366,33 @@ final class DefaultOperations implements SupervisorOperations {
     }
 
     Optional<ChildRecord> record(String name, Duration patience) {
-        // if the node with the record has just died, the read is repeated until a backup answers
-        CompletableFuture<@Nullable ChildRecord> read =
-                coordinators.untilClosed(parts.registry().readUntilAnswered(ChildSpec.checkName(name)));
-        return Optional.ofNullable(DefaultSupervisor.join(read.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)))
+        return result(read(name), patience);
+    }
+
+    /**
+     * Like {@link #record}, but the record is not outdated. On a node that is cut off without knowing it, this fails,
+     * because no quorum confirms the lease of that node.
+     */
+    Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
+        CompletableFuture<@Nullable ChildRecord> confirmed = read(name)
+                .thenComposeAsync(
+                        record -> parts.host().confirmation().thenApplyAsync(done -> record, Runnable::run),
+                        Runnable::run);
+        try {
+            return result(confirmed, patience);
+        } catch (SupervisorException e) {
+            throw coordinators.tooLate("the termination of child '" + name + "'", e.toString());
+        }
+    }
+
+    /** If the node with the record has just died, the read is repeated until a backup answers. */
+    private CompletableFuture<@Nullable ChildRecord> read(String name) {
+        return parts.registry().readUntilAnswered(ChildSpec.checkName(name));
+    }
+
+    private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
+        return Optional.ofNullable(DefaultSupervisor.join(
+                        coordinators.untilClosed(read).orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)))
                 .filter(ChildRecord::live);
     }
 }

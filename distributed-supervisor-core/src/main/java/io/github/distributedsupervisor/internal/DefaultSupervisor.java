@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -43,6 +44,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -88,9 +91,8 @@ final class DefaultSupervisor implements DistributedSupervisor {
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
-                parts.host(),
+                parts.node()::runs,
                 this::ref,
-                parts.threads().callbacks(),
                 parts.channels().capacity().space(),
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
@@ -105,7 +107,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public ChildRef startChild(ChildSpec spec) {
         requireNodes();
-        return join(startChildAsync(spec));
+        return join(starter.start(spec, Runnable::run));
     }
 
     /** Throws an exception instead of waiting for a node that cannot become ready while the caller waits. */
@@ -118,7 +120,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<ChildRef> startChildAsync(ChildSpec spec) {
-        return starter.start(spec);
+        return starter.start(spec, parts.threads().callbacks());
     }
 
     @Override
@@ -129,18 +131,18 @@ final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public CompletableFuture<List<StartResult>> startChildrenAsync(Collection<ChildSpec> specs) {
-        return starter.startAll(specs);
+        return starter.startAll(specs, parts.threads().callbacks());
     }
 
     @Override
     public ChildRef getOrStart(String child, ChildSpec spec) {
         requireNodes();
-        return join(getOrStartAsync(child, spec));
+        return join(starter.getOrStart(spec.name(child), Runnable::run));
     }
 
     @Override
     public CompletableFuture<ChildRef> getOrStartAsync(String child, ChildSpec spec) {
-        return starter.getOrStart(spec.name(child));
+        return starter.getOrStart(spec.name(child), parts.threads().callbacks());
     }
 
     @Override
@@ -154,7 +156,10 @@ final class DefaultSupervisor implements DistributedSupervisor {
         return startChild(spec.preferredNode(NodeNames.lasting(nodes, NodeNames.taking(nodes, node))));
     }
 
-    /** Asks the coordinator to start a child that is asleep or that starts with its first message. */
+    /**
+     * Asks the coordinator to start a child that is asleep or that starts with its first message. NONE means that there
+     * is no such child.
+     */
     CompletableFuture<NodeReply> wake(String child) {
         return coordinators.ask(NodeRequest.wake(child, parts.types().onDemand(child)), settings.startTimeout());
     }
@@ -193,13 +198,11 @@ final class DefaultSupervisor implements DistributedSupervisor {
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
         NodeReply reply;
         do {
-            UUID seen = operations
-                    .record(child, until(deadline))
+            ChildRecord seen = operations
+                    .confirmedRecord(child, until(deadline))
                     .filter(record -> incarnation == 0 || record.incarnation() == incarnation)
-                    .map(ChildRecord::startId)
                     .orElse(null);
-            NodeRequest request = NodeRequest.about(NodeRequest.Kind.TERMINATE, child, incarnation, seen);
-            reply = join(coordinators.ask(request, until(deadline)));
+            reply = join(coordinators.ask(NodeRequest.terminate(child, seen, incarnation), until(deadline)));
         } while (reply.status() == NodeReply.Status.TAKEN); // the child was started after its record was read
         return isDone(child, reply);
     }
@@ -280,7 +283,16 @@ final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public Map<String, ChildInfo> children() {
         coordinators.requireOpen();
-        return descriptions.describeAll(parts.registry().all());
+        // records contain states, so all of them together may not fit into one process
+        PartitionTable partitions = parts.directory().partitions();
+        List<Object> keys = List.copyOf(partitions.keysWhere((partition, owner) -> true));
+        int atOnce = 1 + keys.size() / Math.max(1, partitions.members().size());
+        Map<String, ChildInfo> children = new TreeMap<>();
+        for (int from = 0; from < keys.size(); from += atOnce) {
+            Set<Object> some = Set.copyOf(keys.subList(from, Math.min(from + atOnce, keys.size())));
+            children.putAll(descriptions.describeAll(parts.registry().inPartitions(some)));
+        }
+        return children;
     }
 
     @Override
@@ -345,7 +357,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 coordinators.close();
                 parts.channels().close();
                 parts.host().close();
-                parts.threads().close();
+                parts.threads().closeWhen(parts.node()::hasNothingToHandOff);
             }
         }
     }

@@ -85,9 +85,16 @@ public final class NodeParts {
         ChildHost host = parts.host();
         Departure departure = new Departure(parts.registry(), parts.host(), transport, threads, parts.time(), settings);
         CoordinatedRecords records = new CoordinatedRecords(parts.registry(), threads, parts.time());
-        this.restoration = new StoreRestore(parts.registry(), directory.partitions(), threads.store());
+        this.restoration = new StoreRestore(parts.registry(), directory.partitions(), parts.time(), threads.store());
         PeerRequests others = new PeerRequests(transport, threads);
-        FencedStates fenced = new FencedStates(parts.registry(), directory, others, host, threads, parts.time());
+        FencedStates fenced = new FencedStates(
+                parts.registry(),
+                directory,
+                others,
+                host,
+                threads,
+                parts.time(),
+                settings.quorum().isOn());
         // a host writes missing records again at each sweep, so a name without a record is free after a few sweeps
         TakenNames taken =
                 new TakenNames(SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis());
@@ -137,10 +144,11 @@ public final class NodeParts {
                 settings,
                 threads);
         runner.wakes(loop::wake);
+        coordinator.onMissingRecord(loop::wake);
         directory.onChange(loop::wake);
         this.drain = new Drain(
                 parts.hazelcast(), directory, parts.host(), departure, fenced, threads, parts.time(), loop::wake);
-        OperatorRequests relocation = new OperatorRequests(host, records, departure, directory, others);
+        OperatorRequests relocation = new OperatorRequests(host, records, coordinator, departure, directory, others);
         this.inquiries = new ChildQueries(
                 host,
                 parts.types(),
@@ -175,7 +183,7 @@ public final class NodeParts {
         this.leaseThread = threads.ownThread("lease");
         this.keeper = new LeaseKeeper(
                 directory, transport, parts.guard(), settings.lease(), stopChildren, letChildrenRun, leaseThread);
-        host.confirmsCheckpointsBy(keeper::confirmation);
+        host.confirmsChangesBy(keeper::confirmation);
         this.merge = new SplitMerge(host, fenced, directory, parts.guard(), keeper, threads);
         host.catalog.coordinatedHere(name -> directory.self().equals(directory.coordinatorOf(name)));
     }

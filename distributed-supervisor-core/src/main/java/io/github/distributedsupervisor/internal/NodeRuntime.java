@@ -96,6 +96,11 @@ public final class NodeRuntime {
         node.requests.control(request, replyTo);
     }
 
+    /** Whether this node runs the child, and no other node can have taken it over. */
+    boolean runs(String child) {
+        return guard.holds() && host.hosts(child);
+    }
+
     /** Lets this node take part. It takes children, unless the settings exclude it. */
     public void join() {
         if (closed.get()) {
@@ -249,7 +254,10 @@ public final class NodeRuntime {
         if (isResting()) {
             await(node.drain.leave(), FAREWELL_MILLIS);
         }
-        return !joined.get() || drained || giveAway(timeout, reason, () -> node.drain.run(timeout, withPartitions));
+        if (!joined.get() || drained) {
+            return host.count() == 0;
+        }
+        return giveAway(timeout, reason, () -> node.drain.run(timeout, withPartitions));
     }
 
     private boolean giveAway(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
@@ -294,6 +302,13 @@ public final class NodeRuntime {
         Map<String, ChildStatus> statuses = new HashMap<>();
         host.records().forEach(record -> statuses.put(record.name(), ChildDescriptions.statusOf(record)));
         return statuses;
+    }
+
+    /**
+     * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
+     */
+    boolean hasNothingToHandOff() {
+        return host.count() == 0 || !guard.memberRuns();
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */

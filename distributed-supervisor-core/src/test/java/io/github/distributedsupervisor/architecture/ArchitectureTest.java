@@ -3,11 +3,14 @@ package io.github.distributedsupervisor.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.DataSerializable;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -31,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -117,7 +121,7 @@ class ArchitectureTest {
         WHATEVER_WAITS_IS_IN_THE_LIST(noClasses()
                 .that(DescribedPredicate.not(LimitsPage.named("Waits")))
                 .should()
-                .callMethodWhere(waits())),
+                .callMethodWhere(waits().or(waitsForMap()))),
         WAITS_END(noClasses()
                 .that(DescribedPredicate.not(LimitsPage.named("Waits without a limit")))
                 .should()
@@ -128,15 +132,7 @@ class ArchitectureTest {
         WHATEVER_KEEPS_THINGS_WAITING_IS_IN_THE_LIST(noClasses()
                 .that(DescribedPredicate.not(LimitsPage.named("Queues")))
                 .should()
-                .callConstructorWhere(DescribedPredicate.describe(
-                        "makes a queue or a pool of threads",
-                        call -> call.getTargetOwner().isAssignableTo(Queue.class)
-                                || call.getTargetOwner().isAssignableTo(ExecutorService.class)))
-                .orShould()
-                .callMethodWhere(DescribedPredicate.describe(
-                        "makes a pool of threads",
-                        call -> call.getTargetOwner().isEquivalentTo(Executors.class)
-                                && call.getName().startsWith("new")))),
+                .callCodeUnitWhere(makesQueue())),
         NO_CLASS_IS_FOUND_BY_ITS_NAME(noClasses()
                 .that()
                 .doNotHaveSimpleName("VirtualThreads") // it uses a constant name
@@ -177,6 +173,33 @@ class ArchitectureTest {
         assertThat(rule.archRule.evaluate(VIOLATIONS).hasViolation()).isTrue();
     }
 
+    /** Also fails for a class that the page lists already. */
+    @Test
+    void noWaitOrQueueWasAdded() {
+        List<JavaMethodCall> waits = CORE.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(waits().or(waitsForMap()))
+                .toList();
+        List<JavaCall<?>> queues = CORE.stream()
+                .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
+                .filter(makesQueue())
+                .toList();
+
+        assertThat(List.of(waits.size(), queues.size()))
+                .as("waits and queues; describe a new one in docs/limits.md, then count it here")
+                .containsExactly(19, 25);
+    }
+
+    private static DescribedPredicate<JavaCall<?>> makesQueue() {
+        return DescribedPredicate.describe(
+                "makes a queue or a pool of threads",
+                call -> call instanceof JavaConstructorCall
+                        ? call.getTargetOwner().isAssignableTo(Queue.class)
+                                || call.getTargetOwner().isAssignableTo(ExecutorService.class)
+                        : call.getTargetOwner().isEquivalentTo(Executors.class)
+                                && call.getName().startsWith("new"));
+    }
+
     private static DescribedPredicate<JavaClass> outside(String... packages) {
         return DescribedPredicate.not(JavaClass.Predicates.resideInAnyPackage(packages)
                 .or(DescribedPredicate.describe(
@@ -212,6 +235,14 @@ class ArchitectureTest {
         });
     }
 
+    /** Hazelcast limits these waits. */
+    private static DescribedPredicate<JavaMethodCall> waitsForMap() {
+        return DescribedPredicate.describe(
+                "wait for a map of Hazelcast",
+                call -> call.getTargetOwner().isEquivalentTo(IMap.class)
+                        && !call.getTarget().getRawReturnType().isAssignableTo(CompletionStage.class));
+    }
+
     private static DescribedPredicate<JavaMethodCall> waits() {
         Map<Class<?>, List<String>> waiting = Map.of(
                 Thread.class, List.of("sleep", "join"),
@@ -219,8 +250,8 @@ class ArchitectureTest {
                 Future.class, List.of("get", "join"),
                 CountDownLatch.class, List.of("await"),
                 CyclicBarrier.class, List.of("await"),
-                Condition.class, List.of("await"),
-                Semaphore.class, List.of("acquire"),
+                Condition.class, List.of("await", "awaitUninterruptibly"),
+                Semaphore.class, List.of("acquire", "acquireUninterruptibly"),
                 BlockingQueue.class, List.of("take", "put"),
                 ExecutorService.class, List.of("awaitTermination", "invokeAll", "invokeAny", "close"),
                 ElasticExecutor.class, List.of("await"));

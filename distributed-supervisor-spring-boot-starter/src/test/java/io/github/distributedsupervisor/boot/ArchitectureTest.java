@@ -1,22 +1,26 @@
 package io.github.distributedsupervisor.boot;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
@@ -65,19 +69,24 @@ class ArchitectureTest {
     @Test
     void limitsPageListsClassesThatWaitOrQueue() throws IOException {
         String page = Files.readString(Path.of("../docs/limits.md"));
-        noClasses()
-                .that(describe(
-                        "are not in docs/limits.md",
-                        type -> !page.contains('`' + type.getSimpleName() + '`')
-                                && !page.contains('`' + outermost(type).getSimpleName() + '`')))
-                .should()
-                .callMethodWhere(describe("wait", call -> waits(call.getTarget())))
-                .orShould()
-                .callConstructorWhere(describe(
-                        "make a queue or a pool of threads",
-                        call -> call.getTargetOwner().isAssignableTo(Queue.class)
-                                || call.getTargetOwner().isAssignableTo(ExecutorService.class)))
-                .check(STARTER);
+        List<String> places = STARTER.stream()
+                .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
+                .filter(call -> waits(call.getTarget()) || makesQueue(call))
+                .map(call -> '`' + outermost(call.getOriginOwner()).getSimpleName() + '`')
+                .toList();
+
+        assertThat(places)
+                .as("waits and queues; describe a new one in docs/limits.md, then count it here")
+                .allMatch(page::contains)
+                .hasSize(5);
+    }
+
+    private static boolean makesQueue(JavaCall<?> call) {
+        return call instanceof JavaConstructorCall
+                ? call.getTargetOwner().isAssignableTo(Queue.class)
+                        || call.getTargetOwner().isAssignableTo(ExecutorService.class)
+                : call.getTargetOwner().isEquivalentTo(Executors.class)
+                        && call.getName().startsWith("new");
     }
 
     private static JavaClass outermost(JavaClass type) {

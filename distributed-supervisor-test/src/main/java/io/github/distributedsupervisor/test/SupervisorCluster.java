@@ -141,6 +141,8 @@ public final class SupervisorCluster implements AutoCloseable {
         NodeWatch watch = new NodeWatch(log, index);
         watch.clockIsWrongBy(wrongClocks.getOrDefault(index, Duration.ZERO));
         LoopbackNetwork.Place place = network.plugIn(index);
+        // before the launch, during which the new node may already take over children of a paused node
+        paused.forEach(other -> log.parted(other, index, Apart.Cause.PAUSE));
         RunningNode running;
         try {
             running = launcher.launch(
@@ -151,7 +153,6 @@ public final class SupervisorCluster implements AutoCloseable {
         }
         ClusterNode node = new ClusterNode(index, running, watch);
         nodes.put(index, node);
-        paused.forEach(other -> log.parted(other, index, Apart.Cause.PAUSE));
         return node;
     }
 

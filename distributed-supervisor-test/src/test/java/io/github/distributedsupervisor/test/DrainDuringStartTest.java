@@ -32,6 +32,7 @@ class DrainDuringStartTest {
 
     @Test
     void childrenStartOnOneSideOnly() {
+        CompletableFuture<Boolean> drained = new CompletableFuture<>();
         try (SupervisorCluster cluster = SupervisorCluster.builder()
                 .nodes(3)
                 .childTypes(List.of(CounterChild.class))
@@ -45,16 +46,16 @@ class DrainDuringStartTest {
                     .limit(8)
                     .toList();
             coordinator.startChild(ChildSpec.of(CounterChild.class).name("first")); // waits until the store is read
-            coordinatorsStore.mood(MoodyStore.Mood.HANGING);
+            coordinatorsStore.holdSavesUntil(drained);
             String leaving = cluster.node(2).name();
             List<CompletableFuture<ChildRef>> starts = names.stream()
                     .map(name -> coordinator.startChildAsync(
                             ChildSpec.of(CounterChild.class).name(name).preferredNode(leaving)))
                     .toList();
-            await().until(coordinatorsStore::hasHung);
+            await().until(coordinatorsStore::holdsSave);
 
             assertThat(cluster.supervisor(2).drain(Duration.ofSeconds(10))).isTrue();
-            coordinatorsStore.mood(MoodyStore.Mood.WELL);
+            drained.complete(true);
             starts.forEach(CompletableFuture::join);
             cluster.partition(2);
 
@@ -62,7 +63,7 @@ class DrainDuringStartTest {
             assertThat(cluster.supervisor(2).localChildren()).isEmpty();
             cluster.verifyWhatRan();
         } finally {
-            coordinatorsStore.mood(MoodyStore.Mood.WELL);
+            drained.complete(true);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A store that is slow, fails or hangs, as its mood says. */
@@ -15,7 +16,8 @@ final class MoodyStore implements ChildStore {
     private final Map<String, StoredChild> children;
     private final Object lock = new Object();
     private Mood mood = Mood.WELL;
-    private volatile boolean hasHung;
+    private volatile boolean holdsSave;
+    private volatile CompletableFuture<?> savesWaitFor = CompletableFuture.completedFuture(null);
 
     MoodyStore() {
         this.children = new ConcurrentHashMap<>();
@@ -44,8 +46,13 @@ final class MoodyStore implements ChildStore {
         }
     }
 
-    boolean hasHung() {
-        return hasHung;
+    /** Holds back only saves. If reads hung too, the store would count as away after two seconds. */
+    void holdSavesUntil(CompletableFuture<?> end) {
+        savesWaitFor = end;
+    }
+
+    boolean holdsSave() {
+        return holdsSave;
     }
 
     private void enter() {
@@ -58,7 +65,7 @@ final class MoodyStore implements ChildStore {
                     lock.wait(300);
                 }
                 while (mood == Mood.HANGING) {
-                    hasHung = true;
+
                     lock.wait();
                 }
             } catch (InterruptedException e) {
@@ -89,6 +96,10 @@ final class MoodyStore implements ChildStore {
     @Override
     public void save(StoredChild child) {
         enter();
+        if (!savesWaitFor.isDone()) {
+            holdsSave = true;
+            savesWaitFor.join();
+        }
         children.merge(child.name(), child, (kept, saved) -> isNewer(kept, saved) ? kept : saved);
     }
 

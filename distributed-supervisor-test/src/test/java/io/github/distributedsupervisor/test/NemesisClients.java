@@ -6,7 +6,9 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ final class NemesisClients implements AutoCloseable {
 
     private static final int CLIENTS = 6;
     private static final int NAMES = 4;
+    private static final int HISTORY = 12;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** By default, a start or a termination may take 30 seconds. */
     private static final long LONGEST_MILLIS = 30_000 + 5_000;
@@ -75,7 +78,14 @@ final class NemesisClients implements AutoCloseable {
         boolean certain = true;
         boolean there;
         long confirmed;
-        String when = "";
+        final Deque<String> history = new ArrayDeque<>();
+
+        void note(String what) {
+            if (history.size() == HISTORY) {
+                history.remove();
+            }
+            history.add(LocalTime.now() + " " + what);
+        }
     }
 
     private final class Client implements Runnable {
@@ -110,42 +120,59 @@ final class NemesisClients implements AutoCloseable {
             int choice = random.nextInt(100);
             if (!known.there || !known.certain) {
                 known.certain = ask(
+                        known,
                         supervisor,
                         "start of " + name,
                         () -> supervisor.getOrStart(name, ChildSpec.of(LedgerChild.class)));
                 known.there = true;
             } else if (choice < 5) {
                 known.confirmed = 0;
-                known.certain = ask(supervisor, "termination of " + name, () -> supervisor.terminateChild(name));
+                known.certain = ask(known, supervisor, "termination of " + name, () -> {
+                    if (!supervisor.terminateChild(name)) {
+                        violations.add(name + " exists, but its termination returned false: " + known.history);
+                    }
+                });
                 known.there = false;
             } else if (choice < 8) {
                 ask(
+                        known,
                         supervisor,
                         "restart of " + name,
                         () -> supervisor.operations().restart(name));
             } else if (choice < 10) {
-                ask(supervisor, "crash of " + name, () -> supervisor.call(name, "crash", TIMEOUT));
+                ask(known, supervisor, "crash of " + name, () -> supervisor.call(name, "crash", TIMEOUT));
             } else {
                 AtomicLong count = new AtomicLong();
-                if (ask(supervisor, "call of " + name, () -> count.set(supervisor.<Long>call(name, "add", TIMEOUT)))) {
+                if (ask(
+                        known,
+                        supervisor,
+                        "call of " + name,
+                        () -> count.set(supervisor.<Long>call(name, "add", TIMEOUT)))) {
                     known.confirmed = count.get();
-                    known.when = " at " + LocalTime.now();
                 }
             }
         }
 
         /** Returns whether the request succeeded. It must end, unless its node was killed. */
-        private boolean ask(DistributedSupervisor supervisor, String what, Runnable question)
+        private boolean ask(Known known, DistributedSupervisor supervisor, String what, Runnable question)
                 throws InterruptedException {
+            known.note(what + " by node "
+                    + cluster.nodes().stream()
+                            .filter(node -> node.supervisor() == supervisor)
+                            .map(ClusterNode::index)
+                            .findFirst()
+                            .orElse(-1));
             CompletableFuture<Void> answer = CompletableFuture.runAsync(question, threads);
             long begin = System.nanoTime();
             while (!killed.contains(supervisor)) {
                 try {
                     answer.get(200, TimeUnit.MILLISECONDS);
                     done.incrementAndGet();
+                    known.note("done");
                     return true;
                 } catch (ExecutionException e) {
                     failed.incrementAndGet();
+                    known.note("failed: " + e.getCause());
                     return false;
                 } catch (TimeoutException e) {
                     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
@@ -155,6 +182,7 @@ final class NemesisClients implements AutoCloseable {
                     }
                 }
             }
+            known.note("its node was killed");
             return false;
         }
 
@@ -169,12 +197,12 @@ final class NemesisClients implements AutoCloseable {
                     supervisor.releaseFromQuarantine(name);
                 }
                 if (known.certain && known.there != there) {
-                    violations.add(name + (there ? " was terminated, but lives" : " is lost"));
+                    violations.add(name + (there ? " was terminated, but lives: " : " is lost: ") + known.history);
                 } else if (there && known.certain) {
                     long count = supervisor.<Long>call(name, "count", Duration.ofSeconds(20));
                     if (count < known.confirmed) {
-                        violations.add(
-                                name + " has " + count + ", but " + known.confirmed + " was confirmed" + known.when);
+                        violations.add(name + " has " + count + ", but " + known.confirmed + " was confirmed: "
+                                + known.history);
                     }
                 }
             });

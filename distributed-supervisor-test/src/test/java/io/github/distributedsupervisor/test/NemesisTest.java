@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,14 +115,18 @@ class NemesisTest {
                 .toList();
     }
 
+    /** Asks both sides, because a node that was paused still lists the members that have removed it. */
     private boolean isTogether(SupervisorCluster cluster, int node) {
-        Set<UUID> seen = cluster.node(node).hazelcast().getCluster().getMembers().stream()
-                .map(Member::getUuid)
-                .collect(Collectors.toSet());
         return cluster.nodes().stream()
                 .filter(other -> !inTrouble().contains(other.index()))
-                .allMatch(other -> seen.contains(
-                        other.hazelcast().getCluster().getLocalMember().getUuid()));
+                .allMatch(other -> sees(cluster.node(node), other) && sees(other, cluster.node(node)));
+    }
+
+    private static boolean sees(ClusterNode node, ClusterNode other) {
+        UUID id = other.hazelcast().getCluster().getLocalMember().getUuid();
+        return node.hazelcast().getCluster().getMembers().stream()
+                .map(Member::getUuid)
+                .anyMatch(id::equals);
     }
 
     /** Whether one more node may have a fault. Each record has three copies, and one must remain. */

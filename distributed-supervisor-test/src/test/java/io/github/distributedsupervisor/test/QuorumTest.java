@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,12 +24,13 @@ import org.junit.jupiter.api.Timeout;
 /** With a quorum, a child never has two instances at once, not even during a network split. */
 @Timeout(180)
 @SupervisorClusterTest(
-        childTypes = CounterChild.class,
+        childTypes = {CounterChild.class, SplitMergeTest.Diary.class},
         allowOverlapWhilePartitioned = false,
         configurer = QuorumTest.Majority.class)
 class QuorumTest {
 
-    private static final int CHILDREN = 24;
+    private static final List<String> NAMES =
+            IntStream.range(0, 24).mapToObj(i -> "counter-" + i).toList();
 
     private SupervisorCluster cluster;
 
@@ -105,6 +113,66 @@ class QuorumTest {
         cluster.awaitSettled();
     }
 
+    @Test
+    void cutOffNodeDoesNotFindTerminatedChildren() {
+        startAll();
+        Set<String> elsewhere = new HashSet<>(NAMES);
+        elsewhere.removeAll(cluster.supervisor(0).localChildren().keySet());
+        cluster.partition(0);
+        elsewhere.forEach(name -> cluster.supervisor(1).terminateChild(name));
+
+        List<CompletableFuture<ChildRef>> found = elsewhere.stream()
+                .map(name -> cluster.supervisor(0).getOrStartAsync(name, ChildSpec.of(CounterChild.class)))
+                .toList();
+        cluster.heal();
+
+        found.forEach(CompletableFuture::join);
+        cluster.awaitSettled();
+        assertThat(cluster.supervisor(1).children()).containsOnlyKeys(NAMES);
+    }
+
+    @Tag("slow")
+    @Test
+    void cutOffNodeConfirmsNoPauseOfSchedules() {
+        String name = nameOfFirstNode();
+        cluster.supervisor(0)
+                .startChild(ChildSpec.of(CounterChild.class)
+                        .name(name)
+                        .schedule("daily", Schedule.every(Duration.ofDays(1))));
+        cluster.awaitSettled();
+
+        cluster.partition(0);
+
+        assertThatThrownBy(() -> cluster.supervisor(0).operations().pauseSchedules(name))
+                .isInstanceOf(SupervisorException.class);
+    }
+
+    @Tag("slow")
+    @Test
+    void newChildGetsNoStateOfTerminatedNamesake() {
+        String name = nameOfFirstNode();
+        ChildSpec spec = ChildSpec.of(SplitMergeTest.Diary.class).name(name);
+        cluster.supervisor(0).startChild(spec).call("of the namesake");
+        cluster.partition(0);
+        cluster.awaitRunning(name).notOn(0);
+        cluster.supervisor(1).terminateChild(name);
+        cluster.supervisor(1).startChild(spec);
+
+        cluster.heal();
+        cluster.awaitSettled();
+
+        await().during(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(SplitMergeTest.MERGES).noneMatch(merge -> merge.contains("namesake")));
+    }
+
+    private String nameOfFirstNode() {
+        return IntStream.range(0, 1_000)
+                .mapToObj(i -> "first-" + i)
+                .filter(cluster.supervisor(0)::isMine)
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Kills one node after the other. The last one then has all children, and must stop them. */
     private void killAllButOne() {
         startAll();
@@ -117,16 +185,14 @@ class QuorumTest {
     }
 
     private void startAll() {
-        IntStream.range(0, CHILDREN)
-                .forEach(i -> cluster.supervisor(0)
-                        .startChild(ChildSpec.of(CounterChild.class).name("counter-" + i)));
+        NAMES.forEach(name -> cluster.supervisor(0)
+                .startChild(ChildSpec.of(CounterChild.class).name(name)));
     }
 
     private void awaitAllOutsideOf(Integer... nodes) {
-        for (int i = 0; i < CHILDREN; i++) {
+        for (String name : NAMES) {
             assertThat(nodes)
-                    .doesNotContain(
-                            cluster.awaitRunning("counter-" + i).notOn(nodes[0]).node());
+                    .doesNotContain(cluster.awaitRunning(name).notOn(nodes[0]).node());
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 class SplitMergeTest {
 
     private static final Queue<String> STOPS = new ConcurrentLinkedQueue<>();
-    private static final Queue<String> MERGES = new ConcurrentLinkedQueue<>();
+    static final Queue<String> MERGES = new ConcurrentLinkedQueue<>();
 
     private String diary = "";
     private SupervisorCluster cluster;
@@ -129,6 +130,10 @@ class SplitMergeTest {
         cluster.supervisor(1).startChild(ChildSpec.of(Diary.class).name("made-together"));
         cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name("made-twice"));
         cluster.supervisor(1).startChild(ChildSpec.of(Diary.class).name("made-twice"));
+        // entries of somebody else, in each partition
+        IntStream.range(0, 1_000)
+                .forEach(key ->
+                        cluster.node(0).hazelcast().getMap("default.children").set(key, "foreign"));
         cluster.heal();
         cluster.awaitSettled();
 

@@ -161,9 +161,14 @@ public final class ChildProcess implements RunningChild {
         return stop != null && stop.giveUp();
     }
 
-    /** Ends the wait for answers, so that the stops that wait for them can begin. */
-    void giveUpAnswers() {
-        instance.messages().giveUpAnswers();
+    @Override
+    public void hurry() {
+        interrupt();
+        order(instance.messages()::giveUpAnswers);
+    }
+
+    Mailbox mailbox() {
+        return mailbox;
     }
 
     boolean isOver() {
@@ -373,7 +378,7 @@ public final class ChildProcess implements RunningChild {
         if (delivery == null) {
             return false;
         }
-        if (services.time().nanos() - delivery.expiresAtNanos() > 0) {
+        if (delivery.isExpired(services.time().nanos())) {
             delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
             return true;
         }

@@ -46,6 +46,10 @@ public record Delivery(
         return expiresAtNanos - TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
     }
 
+    boolean isExpired(long nowNanos) {
+        return nowNanos - expiresAtNanos > 0;
+    }
+
     void reply(Reply reply) {
         replyTo.accept(reply);
     }

@@ -4,12 +4,15 @@ import io.github.distributedsupervisor.ChildFailure;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions to text. Nodes exchange only the text, because the other node may not have the class. */
 public final class FailureText {
 
     private static final int LONGEST = 8_000;
     private static final int LONGEST_KEPT = 2_000;
+    private static final int STACK_BYTES = 2_000;
+    private static final int MOST_CAUSES = 10;
 
     private FailureText() {}
 
@@ -40,6 +43,17 @@ public final class FailureText {
                 failure.getClass().getName(),
                 cut(messageOf(failure), LONGEST_KEPT),
                 cut(stackOf(failure), LONGEST_KEPT));
+    }
+
+    /** Estimates the memory that an exception and its causes take. Calls their methods, which can be user code. */
+    public static long bytesOf(@Nullable Throwable failure) {
+        long bytes = 0;
+        Throwable each = failure;
+        for (int i = 0; each != null && i < MOST_CAUSES; i++) {
+            bytes += STACK_BYTES + String.valueOf(each.getMessage()).length();
+            each = each.getCause();
+        }
+        return bytes;
     }
 
     static Reply.Failed reply(Throwable failure, boolean crashed) {

@@ -19,6 +19,9 @@ final class Footprint {
      */
     private static final int DEPTH = 4;
 
+    /** A message with more levels gets at least this size. */
+    static final long UNKNOWN = Integer.MAX_VALUE;
+
     private static final ClassValue<Field[]> LARGE = new ClassValue<>() {
         @Override
         protected Field[] computeValue(Class<?> type) {
@@ -60,8 +63,11 @@ final class Footprint {
         if (value instanceof BigDecimal number) {
             return number.unscaledValue().bitLength() / Byte.SIZE;
         }
-        if (value == null || depth == 0) {
+        if (value == null) {
             return 0;
+        }
+        if (depth == 0) {
+            return LARGE.get(value.getClass()).length == 0 ? 0 : UNKNOWN;
         }
         long sum = 0;
         if (value instanceof Object[] call) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Mailbox {
 
-    private final ArrayDeque<Delivery> queue = new ArrayDeque<>();
-    private final Map<String, Position> senders = new HashMap<>();
+    private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
+    private final Map<String, Position> senders = new HashMap<>(2);
     private final int capacity;
     private final SharedSpace.Part space;
     private Reply.@Nullable Refused sealed;
@@ -85,7 +86,7 @@ public final class Mailbox {
     synchronized @Nullable Delivery poll() {
         Delivery next = queue.poll();
         if (next != null) {
-            space.release(next.envelope().payload().size());
+            release(next);
         }
         boolean call = next != null && next.envelope().kind().isAnswered();
         takenCall = call ? next.once() : null;
@@ -101,6 +102,27 @@ public final class Mailbox {
         if (taken != null) {
             taken.reply(new Reply.Lost(why));
         }
+    }
+
+    /** Refuses the messages whose senders have stopped waiting, and frees their memory. */
+    public void refuseExpired(long nowNanos) {
+        List<Delivery> expired = new ArrayList<>();
+        synchronized (this) {
+            queue.removeIf(delivery -> delivery.isExpired(nowNanos) && expired.add(delivery));
+        }
+        for (Delivery delivery : expired) {
+            release(delivery);
+            delivery.reply(Reply.Refused.NOT_HERE);
+        }
+    }
+
+    /** Counts the memory of a polled message until {@link #release}, because its answer comes later. */
+    void retain(Delivery delivery) {
+        space.add(delivery.envelope().payload().size());
+    }
+
+    void release(Delivery delivery) {
+        space.release(delivery.envelope().payload().size());
     }
 
     /** The number of waiting messages. */
@@ -125,8 +147,7 @@ public final class Mailbox {
         synchronized (this) {
             sealed = reply;
             refused = List.copyOf(queue);
-            refused.forEach(
-                    delivery -> space.release(delivery.envelope().payload().size()));
+            refused.forEach(this::release);
             queue.clear();
         }
         refused.forEach(delivery -> delivery.reply(reply));

@@ -201,6 +201,7 @@ final class MessageHandling {
             awaited = Collections.newSetFromMap(new IdentityHashMap<>());
         }
         awaited.add(delivery);
+        instance.process().mailbox().retain(delivery);
         awaits = true;
         if (answer.isDone()) {
             answer.whenCompleteAsync((value, failure) -> answerAwaited(delivery, value, failure), Runnable::run);
@@ -215,6 +216,7 @@ final class MessageHandling {
         if (!awaited.remove(delivery)) {
             return; // the child has stopped, and the caller was told
         }
+        instance.process().mailbox().release(delivery);
         awaits = !awaited.isEmpty();
         if (failure == null) {
             succeed(delivery, value);
@@ -240,6 +242,7 @@ final class MessageHandling {
         awaited = Set.of();
         awaits = false;
         for (Delivery delivery : lost) {
+            instance.process().mailbox().release(delivery);
             delivery.reply(new Reply.Lost("the child stopped before its answer was complete"));
             delivery.ended(new CancellationException("the child stopped before its answer was complete"));
         }

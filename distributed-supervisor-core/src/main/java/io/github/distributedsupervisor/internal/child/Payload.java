@@ -41,7 +41,7 @@ public final class Payload {
             return new Payload(null, codec.encode(value), value.getClass());
         }
         codec.check(value);
-        return new Payload(value, null, null);
+        return new Payload(value, null, null).withKnownSize(codec);
     }
 
     /**
@@ -59,7 +59,11 @@ public final class Payload {
                 codec.check(part);
             }
         }
-        return new Payload(parts, null, null);
+        return new Payload(parts, null, null).withKnownSize(codec);
+    }
+
+    private Payload withKnownSize(MessageCodec codec) {
+        return size < Footprint.UNKNOWN ? this : encoded(codec);
     }
 
     public static Payload ofBytes(byte[] bytes) {

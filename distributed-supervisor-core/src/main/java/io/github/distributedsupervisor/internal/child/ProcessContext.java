@@ -54,6 +54,11 @@ final class ProcessContext implements ChildContext {
     }
 
     @Override
+    public Instant now() {
+        return Instant.ofEpochMilli(services.time().epochMillis());
+    }
+
+    @Override
     public Timer schedule(Duration delay, Runnable action) {
         return timers.once(notNegative(delay), action);
     }
@@ -65,7 +70,7 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public void remind(String name, Duration delay) {
-        remind(name, Instant.ofEpochMilli(services.time().epochMillis()).plus(notNegative(delay)));
+        remind(name, now().plus(notNegative(delay)));
     }
 
     @Override

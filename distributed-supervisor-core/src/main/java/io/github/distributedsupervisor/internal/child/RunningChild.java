@@ -50,6 +50,9 @@ public interface RunningChild {
     /** Gives up a stop that has a {@code giveUpAfter} and has not begun yet. Returns whether there was one. */
     boolean giveUpStop();
 
+    /** Interrupts the current method and ends the wait for answers, so that a stop can begin. Any thread. */
+    void hurry();
+
     /** Runs a schedule or reminder that is due, after the current message. */
     void run(DueRun run);
 

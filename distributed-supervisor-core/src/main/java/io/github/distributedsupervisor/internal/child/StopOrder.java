@@ -66,7 +66,7 @@ final class StopOrder implements Runnable {
      * Starts the time limit. When it is over, the child is interrupted. After twice the time, the child is abandoned.
      */
     void limit() {
-        cancelWhenDone(process.limit(shutdown, unlessDone(this::force), unlessDone(this::abandon)));
+        cancelWhenDone(process.limit(shutdown, unlessDone(process::hurry), unlessDone(this::abandon)));
     }
 
     /**
@@ -75,12 +75,6 @@ final class StopOrder implements Runnable {
      */
     void cancelWhenDone(List<Future<?>> timers) {
         result.whenCompleteAsync((stopped, failure) -> timers.forEach(timer -> timer.cancel(false)), Runnable::run);
-    }
-
-    /** Interrupts the current message and stops without waiting for its answer. */
-    private void force() {
-        process.interrupt();
-        process.order(process::giveUpAnswers);
     }
 
     private void abandon() {

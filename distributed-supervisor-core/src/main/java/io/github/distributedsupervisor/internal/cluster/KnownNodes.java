@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 /** What this node announces about itself, and the last announcement of each other node. Any thread. */
 final class KnownNodes {
 
+    /** The member keeps the last version, so that a supervisor that is built again announces greater ones. */
+    private static final String LAST_VERSION = KnownNodes.class.getName() + ".version";
+
     private final HazelcastInstance hazelcast;
+    private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
     private final NodeIdentity identity;
     private final String settings;
@@ -49,6 +54,7 @@ final class KnownNodes {
             Set<String> types,
             ClusterTime time) {
         this.hazelcast = hazelcast;
+        this.userContext = hazelcast.getUserContext();
         this.partitions = partitions;
         this.identity = identity;
         this.settings = identity.settingsText();
@@ -77,7 +83,8 @@ final class KnownNodes {
             time.fix();
             forgetThoseNotReadyYet();
         }
-        version = Math.max(version + 1, time.epochMillis());
+        long now = time.epochMillis();
+        version = (Long) userContext.merge(LAST_VERSION, now, (last, ignored) -> Math.max((Long) last + 1, now));
     }
 
     /** Forgets nodes that did not take part yet. They may do so now, so they are counted until they answer again. */
@@ -183,6 +190,11 @@ final class KnownNodes {
         placed.remove(self());
     }
 
+    boolean isReady(String node) {
+        Announcement other = others.get(node);
+        return node.equals(self()) ? state() == NodeState.READY : other != null && other.state() == NodeState.READY;
+    }
+
     Map<String, NodeState> states() {
         Map<String, NodeState> states = new HashMap<>();
         others.forEach((node, announcement) -> states.put(node, announcement.state()));
@@ -233,7 +245,7 @@ final class KnownNodes {
     }
 
     private static String idOf(Member member) {
-        return member.getUuid().toString();
+        return NodeIds.textOf(member.getUuid());
     }
 
     private Member local() {

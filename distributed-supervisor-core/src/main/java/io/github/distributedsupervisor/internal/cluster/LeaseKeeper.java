@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,11 @@ public final class LeaseKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
     static final int ROUNDS_PER_LEASE = 4;
     private static final long EAGER_MILLIS = 50;
+
+    /** Up to this number of members, a node without a lease asks the others in each turn. */
+    private static final int FEW_MEMBERS = 5;
+
+    private static final long PAUSE_PER_MEMBER_MILLIS = 10;
 
     private final NodeDirectory directory;
     private final Transport transport;
@@ -53,11 +59,13 @@ public final class LeaseKeeper {
     private volatile long refusedAtNanos;
     private volatile boolean refused;
     /** Guarded by the lock. */
-    private List<Confirmation> confirmations = new ArrayList<>();
+    private final List<Confirmation> confirmations = new ArrayList<>();
 
     private final AtomicBoolean queued = new AtomicBoolean();
     private boolean soon;
+    private long askedAgainMillis = Long.MIN_VALUE / 2;
     private volatile boolean suspended;
+    private volatile boolean started;
     private volatile boolean closed;
 
     /** A caller that waits until the lease is confirmed by answers to a question that was asked after {@code since}. */
@@ -109,6 +117,7 @@ public final class LeaseKeeper {
 
     /** Begins to ask the other nodes. Completes when this node has its first lease. */
     public CompletableFuture<@Nullable Void> start() {
+        started = true;
         thread.scheduleWithFixedDelay(this::turn, 0, periodMillis, TimeUnit.MILLISECONDS);
         return first;
     }
@@ -124,23 +133,23 @@ public final class LeaseKeeper {
     /** Asks for a lease again, in the cluster to which this node belongs now. */
     public void resume() {
         formerPeers.forgetAllBut(Set.of());
+        failConfirmations(new TimeoutException("this node has joined another cluster"));
         suspended = false;
         turnNow();
     }
 
     public void close() {
         closed = true;
-        takeConfirmations(each -> true)
-                .forEach(each -> each.confirmed().completeExceptionally(new IllegalStateException("closed")));
+        failConfirmations(new IllegalStateException("closed"));
     }
 
     /**
      * Asks the other nodes once more. Completes when their answers renew the lease. This proves that no other node had
      * taken over the children before the call. It may never complete. Without a quorum, it completes at once if the
-     * lease holds. Any thread.
+     * lease holds. It also completes at once before {@link #start}, when this node runs no children yet. Any thread.
      */
     public CompletableFuture<@Nullable Void> confirmation() {
-        if (!guard.quorum().isOn() && lease.holds()) {
+        if (!started || (!guard.quorum().isOn() && lease.holds())) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<@Nullable Void> confirmed = new CompletableFuture<>();
@@ -155,10 +164,14 @@ public final class LeaseKeeper {
         return confirmed;
     }
 
+    private void failConfirmations(Exception why) {
+        takeConfirmations(each -> true).forEach(each -> each.confirmed().completeExceptionally(why));
+    }
+
     private List<Confirmation> takeConfirmations(Predicate<Confirmation> which) {
         synchronized (lock) {
-            List<Confirmation> taken = confirmations.stream().filter(which).toList();
-            confirmations.removeAll(taken);
+            List<Confirmation> taken = new ArrayList<>();
+            confirmations.removeIf(each -> which.test(each) && taken.add(each));
             return taken;
         }
     }
@@ -175,7 +188,7 @@ public final class LeaseKeeper {
 
     /** Throws nothing. After an exception, the turns would not be repeated, and the children would wait for ever. */
     private void turn() {
-        if (closed) {
+        if (!started || closed) {
             return;
         }
         try {
@@ -337,14 +350,28 @@ public final class LeaseKeeper {
             return;
         }
         raiseFence();
+        boolean outOfPatience = gracePeriod.outOfPatience(time.millis());
         if (guard.quorum().isOn()) {
-            ask(lease.now());
+            askAgain(outOfPatience);
         } else {
             askWhoeverWasThere(lease.now());
         }
         boolean tooFew = !guard.isQuorum(guard.present().size()); // then there is no reason to wait for answers
-        if ((refused || tooFew || gracePeriod.outOfPatience(time.millis())) && !lease.holds()) {
+        if ((refused || tooFew || outOfPatience) && !lease.holds()) {
             stopChildren(refused ? "it was removed from the cluster" : "fewer nodes answer than min-nodes requires");
+        }
+    }
+
+    /**
+     * Asks in each turn while the children wait. When they are stopped, asks less often in a large cluster, because all
+     * nodes may have lost their leases in an overloaded network.
+     */
+    private void askAgain(boolean outOfPatience) {
+        long pause = Math.min(
+                periodMillis, PAUSE_PER_MEMBER_MILLIS * (directory.members().size() - FEW_MEMBERS));
+        if (!outOfPatience || time.millis() - askedAgainMillis >= pause) {
+            askedAgainMillis = time.millis();
+            ask(lease.now());
         }
     }
 

@@ -10,10 +10,12 @@ import io.github.distributedsupervisor.exception.DifferentSettingsException.Diff
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +110,8 @@ public class NodeDirectory {
     /** Counts a child that was assigned to a node, until that node announces its own number. */
     public void placed(String node) {
         // the other coordinators assign about as many children at the same time
-        known.placed(node, Math.max(1, view().readyNodes().size()));
+        known.placed(node, Math.max(1, (int)
+                members().stream().filter(known::isReady).count()));
     }
 
     /** Why no children start now; null when enough nodes are together. */
@@ -166,18 +169,28 @@ public class NodeDirectory {
         return answered;
     }
 
-    /** Completes when all have answered or cannot be reached. */
+    /**
+     * Completes when all have answered or cannot be reached. Does not wait for nodes that take no part, because a member
+     * that shuts down may answer late.
+     */
     private CompletableFuture<@Nullable Void> tell(
             Stream<String> members, NodeRequest request, BiConsumer<String, @Nullable NodeReply> answered) {
-        return CompletableFuture.allOf(members.map(member -> transport
-                        .control(member, request)
-                        .handleAsync(
-                                (reply, failure) -> {
-                                    answered.accept(member, reply);
-                                    return true;
-                                },
-                                Runnable::run))
-                .toArray(CompletableFuture<?>[]::new));
+        List<CompletableFuture<?>> awaited = new ArrayList<>();
+        members.forEach(member -> {
+            boolean takesPart = mayTakePart(member);
+            CompletableFuture<?> answer = transport
+                    .control(member, request)
+                    .handleAsync(
+                            (reply, failure) -> {
+                                answered.accept(member, reply);
+                                return true;
+                            },
+                            Runnable::run);
+            if (takesPart) {
+                awaited.add(answer);
+            }
+        });
+        return CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new));
     }
 
     /** The other members, without those that have said that they do not run this supervisor. */
@@ -327,7 +340,7 @@ public class NodeDirectory {
         Set<String> silent = new HashSet<>();
         Set<String> members = new HashSet<>();
         for (Member member : hazelcast.getCluster().getMembers()) {
-            String id = member.getUuid().toString();
+            String id = NodeIds.textOf(member.getUuid());
             members.add(id);
             Announcement announcement = known.of(id);
             if (announcement != null && announcement.state() != NodeState.ABSENT) {
@@ -359,7 +372,11 @@ public class NodeDirectory {
 
     /** The coordinator of a name; null when no node takes part. */
     public @Nullable String coordinatorOf(String name) {
-        return view().coordinatorOf(Integer.toString(partitions.partitionOf(name)), partitions.ownerOf(name));
+        String owner = partitions.ownerOf(name);
+        if (owner != null && isMember(owner) && known.isReady(owner)) {
+            return owner; // the usual case needs no view, whose cost grows with the number of nodes
+        }
+        return view().coordinatorOf(Integer.toString(partitions.partitionOf(name)), owner);
     }
 
     public SupervisorNode localNode() {

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeEvents {
 
+    private static final long BYTES_PER_NAME = 100;
+
     private final EventDispatcher events;
     private final NodeMonitoring monitoring;
     private final @Nullable NodeEventClaims claims;
@@ -103,7 +105,8 @@ public final class NodeEvents {
     synchronized void terminating(SupervisorNode node, long version, String reason, Map<String, ChildStatus> children) {
         Long known = terminating.put(node.id(), version);
         if (known == null || known < version) {
-            events.dispatch(listener -> listener.nodeTerminating(node, reason, children));
+            events.dispatch(
+                    BYTES_PER_NAME * children.size(), listener -> listener.nodeTerminating(node, reason, children));
         }
     }
 

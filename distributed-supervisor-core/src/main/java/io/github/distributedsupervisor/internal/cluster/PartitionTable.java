@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +25,8 @@ public final class PartitionTable {
     private Map<Integer, @Nullable String> lastOwners = Map.of();
     private Set<String> lastMembers = Set.of();
     private volatile long changedAt;
-    private volatile Self self = new Self(new UUID(0, 0), "");
 
     private volatile Members members = new Members(Set.of(), Set.of());
-
-    /** The id of this member and its text, which each message needs. */
-    private record Self(UUID id, String text) {}
 
     private record Members(Set<Member> all, Set<String> ids) {}
 
@@ -54,13 +50,7 @@ public final class PartitionTable {
 
     /** The current id of this member. The merge of a split cluster changes it. */
     String self() {
-        UUID current = hazelcast.getCluster().getLocalMember().getUuid();
-        Self known = self;
-        if (!known.id().equals(current)) {
-            known = new Self(current, current.toString());
-            self = known;
-        }
-        return known.text();
+        return NodeIds.textOf(hazelcast.getCluster().getLocalMember().getUuid());
     }
 
     public Set<String> members() {
@@ -68,7 +58,7 @@ public final class PartitionTable {
         Members known = members;
         if (known.all() != current) { // Hazelcast returns the same set until the members change
             Set<String> ids = new TreeSet<>();
-            current.forEach(member -> ids.add(member.getUuid().toString()));
+            current.forEach(member -> ids.add(NodeIds.textOf(member.getUuid())));
             known = new Members(current, Collections.unmodifiableSet(ids));
             members = known;
         }
@@ -121,6 +111,6 @@ public final class PartitionTable {
     }
 
     private static @Nullable String idOf(@Nullable Member member) {
-        return member == null ? null : member.getUuid().toString();
+        return member == null ? null : NodeIds.textOf(member.getUuid());
     }
 }

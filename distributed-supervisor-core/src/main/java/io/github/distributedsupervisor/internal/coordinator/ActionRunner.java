@@ -242,6 +242,9 @@ public final class ActionRunner {
                                     assign(orphan);
                                 }
                             }
+                            if (!running.isEmpty()) {
+                                later(500, wake); // an older instance may still be stopping
+                            }
                         },
                         threads.control());
     }
@@ -251,8 +254,8 @@ public final class ActionRunner {
     }
 
     /**
-     * Returns those children of which this node runs a newer instance than the caller knows, and those that it is
-     * claiming. Any thread.
+     * Returns those children of which this node has an instance, and those that it is claiming. An abandoned instance
+     * counts only if it is newer than the record. Any thread.
      */
     Map<String, Long> running(Map<String, Long> names) {
         Map<String, Long> running = new HashMap<>();
@@ -260,7 +263,7 @@ public final class ActionRunner {
             boolean claimed = coordinator.claims(name); // must be first: the child of a finished claim is found below
             HostedChild child = host.find(name);
             long here = child == null ? 0 : child.record.incarnation();
-            if (claimed || here > incarnation) {
+            if (claimed || here > incarnation || (child != null && !child.abandoned)) {
                 running.put(name, here);
             }
         });
@@ -281,7 +284,13 @@ public final class ActionRunner {
                 wake.run(); // the other children waited for this one
             }
         };
-        coordinator.claimAt(assign.node(), name, assign.record().incarnation(), reasonOf(assign), done);
+        ChildRecord record = assign.record();
+        if (assign.hostDied() && assign.node().equals(directory.self())) {
+            CoordinatedRecords.goOn(
+                    () -> coordinator.claimIfFree(record, record.incarnation(), reasonOf(assign), done), done);
+        } else {
+            coordinator.claimAt(assign.node(), name, record.incarnation(), reasonOf(assign), done);
+        }
     }
 
     private static StartReason reasonOf(Action.Assign assign) {

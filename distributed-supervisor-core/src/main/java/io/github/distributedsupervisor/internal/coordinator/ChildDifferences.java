@@ -49,7 +49,7 @@ public final class ChildDifferences {
         host.eachChild(child -> {
             boolean unexpected = !expected.containsKey(child.name)
                     && itsOwn.computeIfAbsent(
-                            partitions.partitionOf(child.name),
+                            child.partition(partitions),
                             partition -> coordinator.equals(
                                     view.coordinatorOf(Integer.toString(partition), partitions.ownerOf(child.name))));
             if (unexpected) {

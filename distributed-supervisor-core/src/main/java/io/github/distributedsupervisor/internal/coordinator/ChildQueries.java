@@ -198,9 +198,11 @@ public final class ChildQueries {
         Map<String, Map<ChildStatus, Long>> byType = new HashMap<>();
         reply.incarnations().forEach((key, count) -> {
             int colon = key.indexOf(':');
-            ChildStatus status = ChildStatus.values()[Integer.parseInt(key.substring(0, colon))];
-            byType.computeIfAbsent(key.substring(colon + 1), type -> new EnumMap<>(ChildStatus.class))
-                    .put(status, count);
+            int status = Integer.parseInt(key.substring(0, colon));
+            if (status < ChildStatus.values().length) { // a newer version may know more
+                byType.computeIfAbsent(key.substring(colon + 1), type -> new EnumMap<>(ChildStatus.class))
+                        .put(ChildStatus.values()[status], count);
+            }
         });
         return new ChildCounts(byType);
     }

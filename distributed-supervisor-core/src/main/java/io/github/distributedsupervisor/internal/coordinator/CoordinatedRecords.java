@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.time.Instant;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -53,36 +52,36 @@ public final class CoordinatedRecords {
 
     /** Changes a record, and answers OK with its incarnation. */
     void write(ChildRecord expected, ChildRecord update, Consumer<NodeReply> replyTo) {
+        write(expected, update, Registry.Condition.NONE, replyTo);
+    }
+
+    /** Like {@link #write(ChildRecord, ChildRecord, Consumer)}, with a condition. */
+    void write(ChildRecord expected, ChildRecord update, Registry.Condition condition, Consumer<NodeReply> replyTo) {
         write(
                 expected,
                 update,
-                Set.of(),
+                condition,
                 replyTo,
                 outcome -> replyTo.accept(outcome.applied() ? NodeReply.ok(expected.incarnation()) : NodeReply.RETRY));
     }
 
-    /** @param present the ids of the members that the owner of the record must see; otherwise nothing is written */
     void write(
             ChildRecord expected,
             ChildRecord update,
-            Set<String> present,
+            Registry.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(registry.compareAndSet(expected, update, present), replyTo, then);
+        goOnAfter(registry.compareAndSet(expected, update, condition), replyTo, then);
     }
 
-    /**
-     * Writes the record of a new child. If it cannot be stored, the request is answered with the reason.
-     *
-     * @param present the ids of the members that the owner of the record must see; otherwise nothing is written
-     */
+    /** Writes the record of a new child. If it cannot be stored, the request is answered with the reason. */
     void create(
             @Nullable ChildRecord previous,
             ChildRecord created,
-            Set<String> present,
+            Registry.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(registry.create(previous, created, present), replyTo, then);
+        goOnAfter(registry.create(previous, created, condition), replyTo, then);
     }
 
     private void goOnAfter(CompletableFuture<Outcome> change, Consumer<NodeReply> replyTo, Consumer<Outcome> then) {
@@ -101,7 +100,7 @@ public final class CoordinatedRecords {
      * Runs the next step. The request gets an answer even if the step fails, for example because Hazelcast has shut
      * down.
      */
-    private static void goOn(Runnable step, Consumer<NodeReply> replyTo) {
+    static void goOn(Runnable step, Consumer<NodeReply> replyTo) {
         try {
             step.run();
         } catch (RuntimeException e) {
@@ -123,7 +122,7 @@ public final class CoordinatedRecords {
     }
 
     /** Writes a tombstone for a child that nobody runs. If it has never started, the caller of its start is told. */
-    void remove(ChildRecord record) {
+    void remove(ChildRecord record, Registry.Condition condition) {
         long now = time.epochMillis();
         ChildFailure lost = new ChildFailure(
                 Instant.ofEpochMilli(now),
@@ -131,6 +130,6 @@ public final class CoordinatedRecords {
                 PoisonRecords.NODE_LOST,
                 "its node was lost while it started",
                 "");
-        registry.compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now));
+        registry.compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now), condition);
     }
 }

@@ -20,11 +20,16 @@ import io.github.distributedsupervisor.internal.host.FencedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -40,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Coordinator {
 
+    private static final int MOST_ANSWERS = 10_000;
+
     private final ChildTypes types;
     private final CoordinatedRecords records;
     private final StoreRestore restoration;
@@ -51,7 +58,25 @@ public final class Coordinator {
     private final FencedStates fenced;
     private final TakenNames taken;
     private final Set<String> claims = ConcurrentHashMap.newKeySet();
+    /**
+     * Names of new children whose records the store may still refuse, and the other requests to start them. These get
+     * the answer when the creation has failed, otherwise null.
+     */
+    private final Map<String, List<Consumer<@Nullable NodeReply>>> creations = new HashMap<>();
+
+    /**
+     * The answers to start requests that the record of their child does not tell any more. These requests may arrive once
+     * more, and must not start another child then.
+     */
+    private final Map<UUID, NodeReply> answers = new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<UUID, NodeReply> eldest) {
+            return size() > MOST_ANSWERS;
+        }
+    };
+
     private final Time time;
+    private volatile Runnable onMissingRecord = () -> {};
 
     public Coordinator(
             ChildTypes types,
@@ -78,6 +103,28 @@ public final class Coordinator {
         this.time = time;
     }
 
+    /** Sets the action that runs when a request finds that the record of a child was removed from the map. */
+    public void onMissingRecord(Runnable action) {
+        this.onMissingRecord = action;
+    }
+
+    /**
+     * Reads the record for a request. Continues with null only when the child is neither in the store nor on a node.
+     */
+    void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        NodeReply notYet = restoration.whyNotYet(name); // must be first: the record may be restored after the read
+        records.read(name, replyTo, record -> {
+            if (record == null && notYet != null) {
+                replyTo.accept(notYet);
+            } else if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
+                onMissingRecord.run();
+                replyTo.accept(NodeReply.RETRY);
+            } else {
+                then.accept(record);
+            }
+        });
+    }
+
     // ---- start
 
     /**
@@ -85,28 +132,39 @@ public final class Coordinator {
      * one.
      */
     void start(StoredSpec spec, UUID id, Consumer<NodeReply> replyTo) {
-        NodeReply notYet = restoration.whyNotYet(spec.name());
-        if (notYet != null) {
-            replyTo.accept(notYet);
-            return;
-        }
-        records.read(spec.name(), replyTo, record -> {
-            if (record == null && mayRun(spec.name())) {
-                replyTo.accept(NodeReply.RETRY); // the record was removed from the map; the host writes it again
+        read(spec.name(), replyTo, record -> {
+            List<Consumer<@Nullable NodeReply>> waiting = creations.get(spec.name());
+            if (waiting != null) {
+                waiting.add(failure -> {
+                    if (failure == null) {
+                        start(spec, id, replyTo);
+                    } else {
+                        replyTo.accept(failure);
+                    }
+                });
             } else if (record != null && record.startId().equals(id)) {
                 answerRepeated(record, replyTo);
+            } else if (answers.containsKey(id)) {
+                replyTo.accept(answers.get(id));
             } else if (record == null || !record.live()) {
                 create(spec, record, id, replyTo);
-            } else if (record.phase() == Phase.STOPPING) {
+            } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
                 replyTo.accept(NodeReply.RETRY);
             } else {
-                replyTo.accept(NodeReply.taken(record.incarnation()));
+                NodeReply taken = NodeReply.taken(record.incarnation());
+                answers.put(id, taken);
+                replyTo.accept(taken);
             }
         });
     }
 
-    private boolean mayRun(String nameWithoutRecord) {
-        return host.find(nameWithoutRecord) != null || taken.isTaken(nameWithoutRecord, time.millis());
+    /**
+     * Whether a child exists for certain. After members were lost, this node may be on the smaller side of a split, and
+     * the other side may have terminated the child.
+     */
+    private boolean certainlyExists(ChildRecord record) {
+        boolean runs = record.established() && guard.holds() && directory.view().alive(record.host());
+        return runs || clearance(null) != null;
     }
 
     private void answerRepeated(ChildRecord record, Consumer<NodeReply> replyTo) {
@@ -133,14 +191,22 @@ public final class Coordinator {
             return;
         }
         String node = directory.view().placementOf(spec);
-        Set<String> present = clearance();
-        if (present == null || (node == null && !waitsForItsNode(spec))) {
+        Registry.Condition condition = clearance(null);
+        if (condition == null || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
         long now = time.epochMillis();
         ChildRecord created = ChildRecord.create(RunPlanner.begin(spec, now), previous, node, id, now);
-        records.create(previous, created, present, replyTo, outcome -> {
+        Consumer<NodeReply> failed = reply -> {
+            replyTo.accept(reply);
+            creationEnded(spec.name(), reply);
+        };
+        records.create(previous, created, condition, failed, outcome -> {
+            creationEnded(spec.name(), null);
+            if (outcome.applied() && previous != null && !previous.failedToStart()) {
+                answers.put(previous.startId(), NodeReply.ok(0));
+            }
             if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
                 replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members
             } else if (!outcome.applied()) {
@@ -152,6 +218,14 @@ public final class Coordinator {
                 begin(current(outcome, created), replyTo);
             }
         });
+        creations.put(spec.name(), new ArrayList<>()); // the creation ends later, on this thread
+    }
+
+    private void creationEnded(String name, @Nullable NodeReply failure) {
+        List<Consumer<@Nullable NodeReply>> waiting = creations.remove(name);
+        if (waiting != null) {
+            waiting.forEach(each -> each.accept(failure));
+        }
     }
 
     /** The answer when nodes accept children, but none of them knows the type of this one. Otherwise null. */
@@ -216,28 +290,53 @@ public final class Coordinator {
      *
      * @param start the id of the start request that created the child; if null, nothing is stopped, and the answer only
      *     says whether the child exists
+     * @param seen the incarnation in the record that the caller has read
      * @param incarnation the only incarnation to stop; 0 for any
      */
-    void terminate(String name, @Nullable UUID start, long incarnation, Consumer<NodeReply> replyTo) {
-        records.read(name, replyTo, record -> {
+    void terminate(String name, @Nullable UUID start, long seen, long incarnation, Consumer<NodeReply> replyTo) {
+        read(name, replyTo, record -> {
             boolean meant = record != null && record.startId().equals(start);
             if (record == null) {
-                boolean free = start == null && !mayRun(name);
-                replyTo.accept(free ? NodeReply.NONE : NodeReply.RETRY); // RETRY: the host writes the record again
+                replyTo.accept(
+                        start == null ? noSuchChild() : NodeReply.RETRY); // RETRY: the host writes the record again
+            } else if (record.incarnation() < seen) {
+                replyTo.accept(NodeReply.RETRY); // the record comes from a backup, or from the other side of a split
             } else if (start != null && !meant) {
                 replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
             } else if (incarnation != 0 && record.incarnation() != incarnation) {
                 replyTo.accept(NodeReply.NONE);
             } else if (!record.live()) {
-                replyTo.accept(meant ? NodeReply.ok(record.incarnation()) : NodeReply.NONE);
+                replyTo.accept(meant ? NodeReply.ok(record.incarnation()) : noSuchChild());
             } else if (!meant) {
                 replyTo.accept(NodeReply.taken(record.incarnation()));
             } else if (record.host() != null && directory.view().alive(record.host())) {
                 terminateAt(record.host(), record, incarnation, replyTo);
             } else {
-                records.write(record, record.removed(null, time.epochMillis()), replyTo);
+                removeUnhosted(record, replyTo);
             }
         });
+    }
+
+    /** The answer when this node sees no child. It may be on the smaller side of a split, where records are missing. */
+    private NodeReply noSuchChild() {
+        return clearance(null) == null ? NodeReply.RETRY : NodeReply.NONE;
+    }
+
+    /** Removes a child that no member runs, but only when no lost node can still run it. It does not start before. */
+    private void removeUnhosted(ChildRecord record, Consumer<NodeReply> replyTo) {
+        Registry.Condition condition = clearance(record);
+        long now = time.epochMillis();
+        if (condition != null) {
+            records.write(record, record.removed(null, now), condition, replyTo);
+        } else if (record.phase() == Phase.STOPPING) {
+            replyTo.accept(NodeReply.RETRY);
+        } else {
+            records.write(
+                    record,
+                    record.stopping(now),
+                    Registry.Condition.hostIsGone(record),
+                    done -> replyTo.accept(NodeReply.RETRY));
+        }
     }
 
     private void terminateAt(String node, ChildRecord record, long incarnation, Consumer<NodeReply> replyTo) {
@@ -272,21 +371,26 @@ public final class Coordinator {
      *     not know yet
      */
     void claimIfFree(String name, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
-        records.read(name, replyTo, record -> {
-            boolean free = record != null && guard.isFree(record, incarnation, directory.members());
-            boolean able = record != null && types.knows(record.spec().type());
-            if (!free || !able || directory.state() != NodeState.READY) {
-                replyTo.accept(NodeReply.RETRY);
-            } else {
-                claim(record, reason, replyTo);
-            }
-        });
+        records.read(name, replyTo, record -> claimIfFree(record, incarnation, reason, replyTo));
     }
 
-    /** Removes a child that nobody runs. */
+    /** The same with a record that was read before. If the record has changed since, the claim is not written. */
+    void claimIfFree(@Nullable ChildRecord record, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
+        if (record != null
+                && guard.isFree(record, incarnation, directory.members())
+                && types.knows(record.spec().type())
+                && directory.state() == NodeState.READY) {
+            claim(record, reason, replyTo);
+        } else {
+            replyTo.accept(NodeReply.RETRY);
+        }
+    }
+
+    /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
     void remove(ChildRecord record) {
-        if (host.hasNothingOf(record.name())) {
-            records.remove(record);
+        Registry.Condition condition = clearance(record);
+        if (condition != null && host.hasNothingOf(record.name())) {
+            records.remove(record, condition);
         }
     }
 
@@ -294,8 +398,8 @@ public final class Coordinator {
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         boolean underWay = claims.contains(record.name()); // saving a claim in a store can take longer than a sweep
         boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
-        Set<String> present = clearance();
-        if (underWay || stillHere || present == null) {
+        Registry.Condition condition = clearance(record);
+        if (underWay || stillHere || condition == null) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
@@ -304,7 +408,7 @@ public final class Coordinator {
         }
         boolean comesBack = record.spec().restart() != Restart.TEMPORARY || record.phase() == Phase.RELEASED;
         if (!comesBack) {
-            records.remove(record);
+            records.remove(record, condition);
             replyTo.accept(NodeReply.NONE);
             return;
         }
@@ -316,7 +420,7 @@ public final class Coordinator {
             claims.remove(record.name());
             replyTo.accept(reply);
         };
-        records.write(record, claimed, present, failed, outcome -> {
+        records.write(record, claimed, condition, failed, outcome -> {
             ChildRecord mine = current(outcome, claimed);
             try {
                 // hostedBy is false if a merge of a split cluster has changed the id of this node
@@ -341,12 +445,22 @@ public final class Coordinator {
     // ---- helpers
 
     /**
-     * The members that must still be present when a record is created or claimed. Null when this node must not create
-     * or claim any record: it has no lease, or a lost node may still run children or start new ones with names that it
-     * coordinated. It is not known for certain which names these are, so the rule applies to all names.
+     * Under which condition this node may create, claim or remove a record. The members that it knows must still be
+     * present, and the host must be gone: this node may not know a new member yet. Null when it must not change any: it
+     * has no lease, or a lost node may still run children or start new ones with names that it coordinated. It is not
+     * known for certain which names these are, so the rule applies to all names.
+     *
+     * @param record the record to claim or remove; null for a new one
      */
-    private @Nullable Set<String> clearance() {
-        return guard.holds() ? guard.clearance(directory.members()) : null;
+    private Registry.@Nullable Condition clearance(@Nullable ChildRecord record) {
+        Set<String> present = guard.holds() ? guard.clearance(directory.members()) : null;
+        if (present == null) {
+            return null;
+        }
+        return record == null || record.hostedBy(directory.self())
+                ? new Registry.Condition(present, Set.of())
+                : new Registry.Condition(
+                        present, Registry.Condition.hostIsGone(record).absent());
     }
 
     private static ChildRecord current(Outcome outcome, ChildRecord written) {

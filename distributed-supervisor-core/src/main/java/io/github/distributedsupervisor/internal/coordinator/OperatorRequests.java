@@ -28,6 +28,7 @@ public final class OperatorRequests {
 
     private final ChildHost host;
     private final CoordinatedRecords records;
+    private final Coordinator coordinator;
     private final Departure departure;
     private final NodeDirectory directory;
     private final PeerRequests requests;
@@ -35,11 +36,13 @@ public final class OperatorRequests {
     public OperatorRequests(
             ChildHost host,
             CoordinatedRecords records,
+            Coordinator coordinator,
             Departure departure,
             NodeDirectory directory,
             PeerRequests requests) {
         this.host = host;
         this.records = records;
+        this.coordinator = coordinator;
         this.departure = departure;
         this.directory = directory;
         this.requests = requests;
@@ -52,7 +55,7 @@ public final class OperatorRequests {
             here(request, child, replyTo);
             return;
         }
-        records.read(request.name(), replyTo, record -> {
+        coordinator.read(request.name(), replyTo, record -> {
             String node = record == null ? null : record.host();
             if (record == null || !record.live()) {
                 replyTo.accept(NodeReply.NONE);

@@ -44,7 +44,10 @@ public final class PoisonRecords {
                 : suspect.ranMillis() + " ms after this child had started on it";
         ChildFailure failure = failure(record, nodeOf(record) + " died " + when);
         LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), failure.message());
-        registry.compareAndSet(record, record.suspected(suspect.ranMillis(), failure, time.epochMillis()))
+        registry.compareAndSet(
+                        record,
+                        record.suspected(suspect.ranMillis(), failure, time.epochMillis()),
+                        Registry.Condition.hostIsGone(record))
                 .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
     }
 
@@ -55,7 +58,7 @@ public final class PoisonRecords {
                 deaths + " nodes died while this child was starting on them, or soon after. The last one was "
                         + nodeOf(record) + ". No other child was on all of these nodes");
         ChildRecord quarantined = record.quarantined(record.history().failed(failure), time.epochMillis());
-        registry.compareAndSet(record, quarantined)
+        registry.compareAndSet(record, quarantined, Registry.Condition.hostIsGone(record))
                 .whenCompleteAsync(
                         (outcome, unknown) -> {
                             if (outcome != null && outcome.applied()) {

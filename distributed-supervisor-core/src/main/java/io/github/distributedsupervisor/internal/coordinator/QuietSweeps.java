@@ -18,7 +18,8 @@ final class QuietSweeps {
     /**
      * Must be called before a comparison reads the records.
      *
-     * @param mark stands for the members, partitions and records: two marks are equal if none has changed between them
+     * @param mark stands for the members, partitions and records: two marks are equal if none has changed between them,
+     *     except by checkpoints and runs
      * @param sweeps whether this is a sweep, in which all nodes are asked too
      */
     void compares(Object mark, boolean sweeps) {

@@ -114,6 +114,23 @@ public record RequestHandler(
         }
     }
 
+    /**
+     * Answers OK only after a quorum has confirmed the lease of this node. It may be cut off without knowing it, and then
+     * the other side does not know of the change.
+     */
+    private Consumer<NodeReply> whenConfirmed(Consumer<NodeReply> replyTo) {
+        return reply -> {
+            if (reply.status() == NodeReply.Status.OK) {
+                host.confirmation()
+                        .whenCompleteAsync(
+                                (confirmed, failure) -> replyTo.accept(failure == null ? reply : NodeReply.RETRY),
+                                Runnable::run);
+            } else {
+                replyTo.accept(reply);
+            }
+        };
+    }
+
     private void handle(NodeRequest request, Consumer<NodeReply> replyTo) {
         if (request.kind() != NodeRequest.Kind.DRAIN && !guard.holds()) {
             replyTo.accept(NodeReply.RETRY);
@@ -123,8 +140,16 @@ public record RequestHandler(
         switch (request.kind()) {
             case START ->
                 coordinator.start(
-                        Objects.requireNonNull(request.spec()), Objects.requireNonNull(request.id()), replyTo);
-            case TERMINATE -> coordinator.terminate(name, request.id(), request.number(), replyTo);
+                        Objects.requireNonNull(request.spec()),
+                        Objects.requireNonNull(request.id()),
+                        whenConfirmed(replyTo));
+            case TERMINATE ->
+                coordinator.terminate(
+                        name,
+                        request.id(),
+                        request.numbers().getOrDefault(name, 0L),
+                        request.number(),
+                        whenConfirmed(replyTo));
             case RUN -> coordinator.beginHere(name, request.number(), replyTo);
             case STOP -> departure.terminate(name, request.id(), request.number(), replyTo);
             case RELEASE ->
@@ -132,8 +157,8 @@ public record RequestHandler(
                         name, request.number(), request.node(), directory.state() != NodeState.READY, replyTo);
             case CLAIM -> coordinator.claimIfFree(name, request.number(), request.reason(), replyTo);
             case WAKE -> revival.wake(name, request.spec(), replyTo);
-            case RELEASE_FROM_QUARANTINE -> revival.releaseFromQuarantine(name, request.id(), replyTo);
-            case RESTART, MOVE, UNPIN, RUN_NOW, PAUSE, RESUME -> relocation.handle(request, replyTo);
+            case RELEASE_FROM_QUARANTINE -> revival.releaseFromQuarantine(name, request.id(), whenConfirmed(replyTo));
+            case RESTART, MOVE, UNPIN, RUN_NOW, PAUSE, RESUME -> relocation.handle(request, whenConfirmed(replyTo));
             case MERGE_STATE ->
                 fenced.tell(
                         name,

@@ -5,10 +5,11 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import java.util.Set;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,24 +36,21 @@ public final class Revival {
     }
 
     /**
-     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type.
+     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type. Answers NONE when there
+     * is no such child.
      *
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
-        records.read(name, replyTo, record -> {
+        coordinator.read(name, replyTo, record -> {
             if (record != null && record.phase() == Phase.PASSIVE) {
                 resume(record, replyTo);
             } else if (record != null && record.live()) {
                 replyTo.accept(NodeReply.ok(record.incarnation()));
+            } else if (known == null) {
+                replyTo.accept(NodeReply.NONE);
             } else {
-                StoredSpec own = types.onDemand(name);
-                StoredSpec spec = own != null ? own : known;
-                if (spec == null) {
-                    replyTo.accept(NodeReply.NONE);
-                } else {
-                    coordinator.start(spec, UUID.randomUUID(), replyTo);
-                }
+                coordinator.start(Objects.requireNonNullElse(types.onDemand(name), known), UUID.randomUUID(), replyTo);
             }
         });
     }
@@ -74,8 +72,10 @@ public final class Revival {
      *     quarantine, the request was repeated, and is answered with OK again
      */
     void releaseFromQuarantine(String name, @Nullable UUID seen, Consumer<NodeReply> replyTo) {
-        records.read(name, replyTo, record -> {
-            if (record != null && record.phase() == Phase.QUARANTINED) {
+        coordinator.read(name, replyTo, record -> {
+            if (record != null
+                    && record.phase() == Phase.QUARANTINED
+                    && (seen == null || record.startId().equals(seen))) {
                 resume(record, replyTo);
             } else if (record != null && record.live() && record.startId().equals(seen)) {
                 replyTo.accept(NodeReply.ok(record.incarnation()));
@@ -88,7 +88,7 @@ public final class Revival {
     private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
         String node = directory.view().placementOf(record.spec());
         ChildRecord resumed = record.resumed(node, time.epochMillis());
-        records.write(record, resumed, Set.of(), replyTo, outcome -> {
+        records.write(record, resumed, Registry.Condition.NONE, replyTo, outcome -> {
             if (!outcome.applied()) {
                 replyTo.accept(NodeReply.RETRY);
                 return;

@@ -33,6 +33,7 @@ public final class StoreRestore {
 
     private final Registry registry;
     private final PartitionTable partitions;
+    private final Time time;
     private final Executor executor;
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();
@@ -44,7 +45,8 @@ public final class StoreRestore {
     private @Nullable Throwable failure;
 
     /** @param executor runs the tasks that wait for the store */
-    public StoreRestore(Registry registry, PartitionTable partitions, Executor executor) {
+    public StoreRestore(Registry registry, PartitionTable partitions, Time time, Executor executor) {
+        this.time = time;
         this.registry = registry;
         this.partitions = partitions;
         this.executor = executor;
@@ -63,7 +65,7 @@ public final class StoreRestore {
         return !registry.isStored() || (failure == null && !underWay && !newlyCoordinated && unreadable.isEmpty());
     }
 
-    /** The answer to a start request while it is not known whether the name is free; null when it is known. */
+    /** The answer to a request while it is not known whether the name is free; null when it is known. */
     synchronized @Nullable NodeReply whyNotYet(String name) {
         if (!registry.isStored()
                 || (checked.contains(partitions.partitionOf(name))
@@ -72,7 +74,7 @@ public final class StoreRestore {
         }
         return failure == null
                 ? NodeReply.RETRY
-                : NodeReply.failed(FailureText.failureOf(failure, 0, Time.SYSTEM.epochMillis()));
+                : NodeReply.failed(FailureText.failureOf(failure, 0, time.epochMillis()));
     }
 
     /**
@@ -133,7 +135,7 @@ public final class StoreRestore {
                     coordinated.stream()
                             .filter(record -> record.host() == null && !record.unreadable())
                             .toList(),
-                    Time.SYSTEM.epochMillis() - RECENTLY_MILLIS);
+                    time.epochMillis() - RECENTLY_MILLIS);
         }
         List<ChildRecord> records =
                 coordinated.stream().filter(ChildRecord::unreadable).toList();

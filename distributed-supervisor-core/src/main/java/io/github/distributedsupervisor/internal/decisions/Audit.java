@@ -50,9 +50,14 @@ public final class Audit {
             ClusterView view, List<ChildRecord> coordinated, Map<String, Map<String, Long>> differences) {
         Map<String, ChildRecord> records = new HashMap<>();
         Set<Sighting> seen = new HashSet<>();
+        Set<String> differing = new HashSet<>();
+        differences.values().forEach(instances -> differing.addAll(instances.keySet()));
+        Placer placer = new Placer(view);
         for (ChildRecord record : coordinated) {
-            records.put(record.name(), record);
-            if (isUnhosted(record, view)) {
+            if (differing.contains(record.name())) {
+                records.put(record.name(), record);
+            }
+            if (isUnhosted(record, view, placer)) {
                 seen.add(new Sighting(Finding.MISSING, record.name()));
             }
         }
@@ -66,7 +71,7 @@ public final class Audit {
     }
 
     /** Whether no living node hosts the child, although one could. */
-    private static boolean isUnhosted(ChildRecord record, ClusterView view) {
+    private static boolean isUnhosted(ChildRecord record, ClusterView view, Placer placer) {
         boolean wanted = switch (record.phase()) {
             case STARTING, RUNNING, RESTARTING, RELEASED -> true;
             case STOPPING, REMOVED, QUARANTINED, PASSIVE, UNREADABLE -> false;
@@ -74,7 +79,7 @@ public final class Audit {
         return wanted
                 && !view.alive(record.host())
                 && !record.underSuspicion() // the poison check delays it
-                && view.placementOf(record.spec()) != null;
+                && placer.choose(record.spec(), null) != null;
     }
 
     private static @Nullable Finding findingOf(@Nullable ChildRecord record, String node, long incarnation) {

@@ -105,6 +105,9 @@ public record ClusterView(
      * still stop its children.
      */
     public @Nullable String coordinatorOf(String partition, @Nullable String owner) {
+        if (ready(owner)) {
+            return owner;
+        }
         Set<String> candidates = readyNodes();
         if (candidates.isEmpty()) {
             candidates = new TreeSet<>(states.keySet());

@@ -22,31 +22,38 @@ public final class ChildEvents {
     }
 
     void started(HostedChild child, StartReason reason) {
-        tell(child, (listener, id, type) -> listener.childStarted(id, type, reason));
+        tell(child, 0, (listener, id, type) -> listener.childStarted(id, type, reason));
+    }
+
+    void stopped(HostedChild child, StopReason reason) {
+        stopped(child, reason, null, 0);
     }
 
     /** Tells only the first end of each process: a child can end by itself while it is being stopped. */
-    void stopped(HostedChild child, StopReason reason, @Nullable Throwable failure) {
+    void stopped(HostedChild child, StopReason reason, @Nullable Throwable failure, long failureBytes) {
         if (child.tellsEnd()) {
-            tell(child, (listener, id, type) -> listener.childStopped(id, type, reason, failure));
+            tell(child, failureBytes, (listener, id, type) -> listener.childStopped(id, type, reason, failure));
         }
     }
 
     void stateNotCaptured(HostedChild child, String why) {
-        tell(child, (listener, id, type) -> listener.childStateNotCaptured(id, type, why));
+        tell(child, why.length(), (listener, id, type) -> listener.childStateNotCaptured(id, type, why));
     }
 
     void stateUnreadable(HostedChild child, String why) {
-        tell(child, (listener, id, type) -> listener.childStateUnreadable(id, type, why));
+        tell(child, why.length(), (listener, id, type) -> listener.childStateUnreadable(id, type, why));
     }
 
     void abandoned(HostedChild child) {
-        tell(child, SupervisorListener::childAbandoned);
+        tell(child, 0, SupervisorListener::childAbandoned);
     }
 
     void ran(HostedChild child, String schedule, PastRun run) {
         RunReport report = ChildDescriptions.describe(run);
-        tell(child, (listener, id, type) -> listener.childRan(id, type, schedule, report));
+        tell(
+                child,
+                run.failure() == null ? 0 : run.failure().length(),
+                (listener, id, type) -> listener.childRan(id, type, schedule, report));
     }
 
     public void quarantined(ChildRecord record) {
@@ -54,18 +61,23 @@ public final class ChildEvents {
         tell(
                 new ChildId(record.name(), record.incarnation()),
                 record.spec().type(),
+                failures.stream()
+                        .mapToLong(
+                                each -> each.message().length() + each.stack().length())
+                        .sum(),
                 (listener, id, type) -> listener.childQuarantined(id, type, failures));
     }
 
-    private void tell(HostedChild child, Event event) {
+    private void tell(HostedChild child, long extraBytes, Event event) {
         tell(
                 new ChildId(child.name, child.process.incarnation()),
                 child.record.spec().type(),
+                extraBytes,
                 event);
     }
 
-    private void tell(ChildId id, String type, Event event) {
-        dispatcher.dispatch(id.name(), listener -> event.tell(listener, id, type));
+    private void tell(ChildId id, String type, long extraBytes, Event event) {
+        dispatcher.dispatch(id.name(), extraBytes, listener -> event.tell(listener, id, type));
     }
 
     /** Calls one method of a listener. */

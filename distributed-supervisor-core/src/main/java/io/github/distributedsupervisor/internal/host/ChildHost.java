@@ -50,6 +50,9 @@ public class ChildHost implements ProcessOwner {
     private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
 
     private final ConcurrentMap<String, HostedChild> children = new ConcurrentHashMap<>();
+    /** The children that go to sleep when they are idle. */
+    final Map<String, HostedChild> maySleep = new ConcurrentHashMap<>();
+
     private final PastInstances departed = new PastInstances();
     private final RecordWriter writer;
     private final CrashRestarts restarts;
@@ -215,6 +218,9 @@ public class ChildHost implements ProcessOwner {
         }
         child.startWaiters.add(replyTo);
         catalog.hosts(record);
+        if (record.spec().passivateMillis() > 0) {
+            maySleep.put(child.name, child);
+        }
         child.process.start(record.state(), record.spec().shutdown(), this);
     }
 
@@ -309,8 +315,9 @@ public class ChildHost implements ProcessOwner {
     @Override
     public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
         ChildFailure failure = thrown == null ? null : crash(process, thrown);
+        long thrownBytes = FailureText.bytesOf(thrown);
         onControl(process, child -> {
-            events.stopped(child, reason, thrown);
+            events.stopped(child, reason, thrown, thrownBytes);
             Runnable restartOrRemove = () -> {
                 if (RestartDelay.isRestarted(child.record.spec().restart(), reason)) {
                     restarts.restart(child, failure);
@@ -354,6 +361,7 @@ public class ChildHost implements ProcessOwner {
         child.gone = true;
         dueRuns.forget(child);
         if (children.remove(child.name, child)) {
+            maySleep.remove(child.name);
             departed.add(child.record);
             catalog.left(child.record);
         }
@@ -383,9 +391,14 @@ public class ChildHost implements ProcessOwner {
         return child == null ? Map.of() : RunPlanner.reminders(child.record.spec());
     }
 
-    /** @param confirmation returns a future that completes when this node had its lease at the time of the call */
-    public void confirmsCheckpointsBy(Supplier<CompletableFuture<@Nullable Void>> confirmation) {
+    /** @param confirmation see {@link #confirmation} */
+    public void confirmsChangesBy(Supplier<CompletableFuture<@Nullable Void>> confirmation) {
         confirmed.confirmBy(confirmation);
+    }
+
+    /** Completes when this node had its lease at the time of the call. It may never complete. Any thread. */
+    public CompletableFuture<@Nullable Void> confirmation() {
+        return confirmed.confirmation();
     }
 
     @Override
@@ -436,11 +449,12 @@ public class ChildHost implements ProcessOwner {
         });
     }
 
-    /** Answers all callers that still wait for a child of this node, because the supervisor is closed. Any thread. */
+    /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */
     public void close() {
         for (HostedChild child : children.values()) {
             child.mailbox.seal(null);
             child.mailbox.giveUpTakenCall("the supervisor of its node was closed before the child answered");
+            child.process.hurry();
         }
     }
 

@@ -27,9 +27,14 @@ final class ConfirmedChanges {
         this.insistsOnBackups = insistsOnBackups;
     }
 
-    /** @param newConfirmation see {@link ChildHost#confirmsCheckpointsBy} */
+    /** @param newConfirmation see {@link #confirmation} */
     void confirmBy(Supplier<CompletableFuture<@Nullable Void>> newConfirmation) {
         this.confirmation = newConfirmation;
+    }
+
+    /** See {@link ChildHost#confirmation}. */
+    CompletableFuture<@Nullable Void> confirmation() {
+        return confirmation.get();
     }
 
     /** Changes the record of a child. The future tells where the change is saved. Any thread. */
@@ -66,8 +71,7 @@ final class ConfirmedChanges {
      * the change may be lost.
      */
     private void confirm(Checkpoint where, CompletableFuture<Checkpoint> written) {
-        confirmation
-                .get()
+        confirmation()
                 .whenCompleteAsync(
                         (confirmed, failure) -> {
                             if (failure == null) {

@@ -241,10 +241,9 @@ public final class Departure {
     /** Puts children to sleep that have been idle for the time in their spec. */
     public void passivateIdle() {
         host.dueRuns.runDue();
-        host.eachChild(child -> {
+        host.maySleep.values().forEach(child -> {
             long idleMillis = child.record.spec().passivateMillis();
-            boolean idle = idleMillis > 0
-                    && child.stage == HostedChild.Stage.RUNNING
+            boolean idle = child.stage == HostedChild.Stage.RUNNING
                     && time.millis() - child.touchedMillis >= idleMillis
                     && child.mailbox.size() == 0
                     && !child.process.hasTimers()
@@ -298,7 +297,7 @@ public final class Departure {
 
     private void report(HostedChild child, Stopped stopped, StopReason reason) {
         host.abandoned.report(child, stopped);
-        host.events.stopped(child, reason, null);
+        host.events.stopped(child, reason);
     }
 
     /** Changes the record of a stopped child, or removes the child if it had ended by itself and is not restarted. */

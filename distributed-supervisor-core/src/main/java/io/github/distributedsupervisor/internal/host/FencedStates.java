@@ -43,6 +43,7 @@ public final class FencedStates {
     private final ChildHost host;
     private final Threads threads;
     private final Time time;
+    private final boolean hasQuorum;
     private final Map<String, Kept> kept = new HashMap<>();
     private final SettlingTime settlingTime = new SettlingTime(KEPT_MILLIS);
     private final Set<String> asking = new HashSet<>();
@@ -76,13 +77,15 @@ public final class FencedStates {
             PeerRequests requests,
             ChildHost host,
             Threads threads,
-            Time time) {
+            Time time,
+            boolean hasQuorum) {
         this.registry = registry;
         this.directory = directory;
         this.requests = requests;
         this.host = host;
         this.threads = threads;
         this.time = time;
+        this.hasQuorum = hasQuorum;
     }
 
     public void keep(ChildRecord record, byte[] state) {
@@ -175,7 +178,10 @@ public final class FencedStates {
         if (state == null || (record != null && record.live() && record.incarnation() <= state.incarnation())) {
             return; // no other node has run it, and it is about to start again
         }
-        if (record == null || !record.live()) {
+        // without a quorum, both sides of a split may have started the same child
+        if (record == null
+                || !record.live()
+                || (hasQuorum && !record.startId().equals(state.record().startId()))) {
             forget(name);
             return;
         }

@@ -80,7 +80,7 @@ public final class Fencing {
         return endProcess(child, reason, keeper)
                 .whenCompleteAsync(
                         (stopped, failure) -> {
-                            host.events.stopped(child, reason, null);
+                            host.events.stopped(child, reason);
                             host.abandoned.afterItsEnd(child, () -> host.forget(child, null));
                         },
                         threads.control());

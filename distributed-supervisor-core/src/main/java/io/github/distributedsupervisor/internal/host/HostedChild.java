@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -37,6 +38,7 @@ public final class HostedChild {
     public volatile Stage stage = Stage.STARTING;
     volatile RunningChild process;
     volatile long touchedMillis;
+    private volatile int partition = -1;
     private StartReason startReason;
     long openedAtMillis;
     /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */
@@ -65,13 +67,13 @@ public final class HostedChild {
 
     boolean superseded;
     /** Whether it ignored its interruption when it was stopped. */
-    volatile boolean abandoned;
+    public volatile boolean abandoned;
     /** Whether it has left this node. A change of its record may still be in progress. */
     boolean gone;
 
-    final List<Consumer<NodeReply>> startWaiters = new ArrayList<>();
+    final List<Consumer<NodeReply>> startWaiters = new ArrayList<>(1);
     private final List<Runnable> deferred = new ArrayList<>();
-    private final Deque<Runnable> changes = new ArrayDeque<>();
+    private final Deque<Runnable> changes = new ArrayDeque<>(1);
 
     HostedChild(ChildRecord record, StartReason startReason, Mailbox mailbox, RunningChild process) {
         this.name = record.name();
@@ -101,6 +103,14 @@ public final class HostedChild {
         StartReason taken = startReason;
         startReason = StartReason.RESTART;
         return taken;
+    }
+
+    /** The partition of its name. Calculated only once, because Hazelcast serializes the name for it. Any thread. */
+    public int partition(PartitionTable partitions) {
+        if (partition < 0) {
+            partition = partitions.partitionOf(name);
+        }
+        return partition;
     }
 
     public boolean settled() {

@@ -5,13 +5,14 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds children of this node that have been busy with one message or method for a long time. Such a child handles no
- * other messages and can neither start nor stop. The check runs only from time to time and does not slow the children down. One thread
- * at a time.
+ * other messages and can neither start nor stop. Its expired messages are removed here. The check runs only from
+ * time to time and does not slow the children down. One thread at a time.
  */
 final class StuckChildren {
 
@@ -34,6 +35,7 @@ final class StuckChildren {
             if (step == 0) {
                 continue;
             }
+            child.mailbox.refuseExpired(TimeUnit.MILLISECONDS.toNanos(nowMillis));
             Seen current = seen.get(child.name);
             if (current == null || current.process() != process || current.step() != step) {
                 current = new Seen(process, step, nowMillis, false);

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +45,9 @@ public final class Messenger {
     private final SizeLimits limits;
     private final @Nullable Observing observing;
     private final LongAdder lostCasts = new LongAdder();
+
+    /** The bytes of the answers that wait for a thread to complete their futures. */
+    private final AtomicLong answerBytes = new AtomicLong();
 
     /**
      * @param callbacks completes the futures of callers; must not drop tasks
@@ -84,7 +90,7 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(name, kind, message, timeout, waiting, answer, completion::complete);
+        send(name, kind, message, timeout, waiting, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -114,9 +120,24 @@ public final class Messenger {
     /** Sends a call without waiting for the answer. */
     public CompletableFuture<@Nullable Object> callAsync(
             String name, Envelope.Kind kind, Payload message, Duration timeout) {
+        if (answerBytes.get() > channels.capacity().space().limit()) {
+            throw new MailboxFullException(
+                    "nothing was sent to child '" + name + "': the answers to earlier asynchronous calls wait for"
+                            + " their callbacks and fill distributed-supervisor.mailbox.max-memory. Give callbacks that block"
+                            + " their own executor, for example with thenApplyAsync");
+        }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(name, kind, message, timeout, List.of(), answer, callbacks);
+        send(name, kind, message, timeout, List.of(), answer, this::callBack);
         return answer;
+    }
+
+    private void callBack(@Nullable Reply reply, Runnable completion) {
+        long bytes = (reply instanceof Reply.Answer answered ? answered.payload() : Payload.NULL).size();
+        answerBytes.addAndGet(bytes);
+        callbacks.execute(() -> {
+            answerBytes.addAndGet(-bytes);
+            completion.run();
+        });
     }
 
     private void send(
@@ -126,7 +147,7 @@ public final class Messenger {
             Duration timeout,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
-            Executor completer) {
+            BiConsumer<@Nullable Reply, Runnable> completer) {
         Payload sent = prepared(name, payload);
         MessageObserver.Sending sending = observe(name, kind, sent);
         if (sending != null) {
@@ -138,7 +159,7 @@ public final class Messenger {
                 callers,
                 time.nanos() + timeout.toNanos(),
                 headersOf(sending),
-                (reply, failure) -> completer.execute(() -> complete(name, answer, reply, failure)));
+                (reply, failure) -> completer.accept(reply, () -> complete(name, answer, reply, failure)));
         send(name, pending, sending);
     }
 

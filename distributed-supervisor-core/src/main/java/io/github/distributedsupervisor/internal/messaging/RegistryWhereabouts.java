@@ -65,7 +65,15 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record) {
         if (record == null || !record.live()) {
-            return types.startsOnDemand(name) ? wake(name) : CompletableFuture.completedFuture(Found.NOTHING);
+            // only the coordinator knows whether a record is still in the store, or was removed from the map
+            boolean uncertain = record == null && directory.coordinatorOf(name) != null;
+            String shortage = uncertain ? directory.shortage() : null;
+            if (shortage != null) {
+                return CompletableFuture.completedFuture(Found.delayed(shortage));
+            }
+            return uncertain || types.startsOnDemand(name)
+                    ? wake(name)
+                    : CompletableFuture.completedFuture(Found.NOTHING);
         }
         return record.phase() == Phase.PASSIVE ? wake(name) : CompletableFuture.completedFuture(locate(record));
     }
@@ -110,7 +118,11 @@ public final class RegistryWhereabouts implements Whereabouts {
                         reply -> switch (reply.status()) {
                             case OK, TAKEN -> Found.ON_ITS_WAY;
                             case NONE -> Found.NOTHING;
-                            default -> Found.refused("did not start with its first message: " + reply.text());
+                            default ->
+                                Found.refused((types.startsOnDemand(name)
+                                                ? "did not start with its first message: "
+                                                : "cannot be found: ")
+                                        + reply.text());
                         },
                         Runnable::run);
     }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,15 @@ public record ChildRecord(
 
     public boolean hostedBy(String member) {
         return live() && member.equals(host);
+    }
+
+    /** Whether the same instance runs in both records, with the same pin. This is so after a checkpoint or a run. */
+    boolean continuesRunOf(ChildRecord before) {
+        return phase == Phase.RUNNING
+                && before.phase == Phase.RUNNING
+                && incarnation == before.incarnation
+                && Objects.equals(host, before.host)
+                && Objects.equals(spec.pin(), before.spec.pin());
     }
 
     /** Creates the record of a new child. Without a host it waits until a node can run it. */

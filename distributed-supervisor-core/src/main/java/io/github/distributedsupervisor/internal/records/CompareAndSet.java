@@ -7,6 +7,7 @@ import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map.Entry;
 import java.util.Objects;
 import java.util.Set;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       because the sides of a split cluster count revisions independently.
  *   <li>A repeated call recognizes its own change by the change id.
  *   <li>Backups do not repeat the comparison; they get the new value through {@link Replace}.
- *   <li>The caller can require that the owner of the record sees certain members. So a change that arrives late is not
- *       applied if one of these members has left in the meantime.
+ *   <li>The caller can name members that the owner of the record must see, and members that it must not see. So a change
+ *       is not applied if it arrives after a member has left, or if its sender did not know of a new member yet.
  * </ul>
  */
 final class CompareAndSet
@@ -38,23 +39,26 @@ final class CompareAndSet
     private @Nullable UUID expectedChange;
     private @Nullable RecordValue update;
     private Set<UUID> present = Set.of();
+    private Set<UUID> absent = Set.of();
     private transient @Nullable Replace effect;
     private transient @Nullable HazelcastInstance hazelcast;
 
     CompareAndSet() {}
 
     CompareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
-        this(expected, update, Set.of());
+        this(expected, update, Registry.Condition.NONE);
     }
 
-    /**
-     * @param present the ids of the members that the owner of the record must see
-     */
-    CompareAndSet(@Nullable ChildRecord expected, ChildRecord update, Set<String> present) {
+    CompareAndSet(@Nullable ChildRecord expected, ChildRecord update, Registry.Condition condition) {
         this.expectedRevision = expected == null ? ABSENT : expected.revision();
         this.expectedChange = expected == null ? null : expected.changeId();
         this.update = new RecordValue(update);
-        this.present = present.stream().map(UUID::fromString).collect(Collectors.toUnmodifiableSet());
+        this.present = idsOf(condition.present());
+        this.absent = idsOf(condition.absent());
+    }
+
+    private static Set<UUID> idsOf(Set<String> members) {
+        return members.stream().map(UUID::fromString).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -73,22 +77,36 @@ final class CompareAndSet
         long revision = current == null ? ABSENT : current.revision();
         boolean expected = revision == expectedRevision
                 && (current == null || current.changeId().equals(expectedChange));
-        if (!expected || !seesAll()) {
+        if (!expected || !meetsCondition()) {
             return Outcome.of(false, current);
         }
-        RecordValue next = new RecordValue(wanted.withRevision(Math.max(revision, wanted.revision()) + 1));
+        RecordValue next = new RecordValue(written());
         entry.setValue(next);
-        RegistryMap.countChange(hazelcast);
+        if (current == null || !wanted.continuesRunOf(current)) {
+            RegistryMap.countChange(hazelcast);
+        }
         effect = new Replace(next);
-        return new Outcome(true, next);
+        return new Outcome(true, null);
     }
 
-    private boolean seesAll() {
-        return present.isEmpty()
-                || Objects.requireNonNull(hazelcast).getCluster().getMembers().stream()
-                        .map(Member::getUuid)
-                        .collect(Collectors.toSet())
-                        .containsAll(present);
+    /** Adds the written record to an answer. The owner does not send it back, because its state can be large. */
+    Outcome complete(Outcome answer) {
+        return answer.applied() && answer.current() == null ? Outcome.of(true, written()) : answer;
+    }
+
+    private ChildRecord written() {
+        ChildRecord wanted = Objects.requireNonNull(update).content();
+        return wanted.withRevision(Math.max(expectedRevision, wanted.revision()) + 1);
+    }
+
+    private boolean meetsCondition() {
+        if (present.isEmpty() && absent.isEmpty()) {
+            return true;
+        }
+        Set<UUID> members = Objects.requireNonNull(hazelcast).getCluster().getMembers().stream()
+                .map(Member::getUuid)
+                .collect(Collectors.toSet());
+        return members.containsAll(present) && Collections.disjoint(members, absent);
     }
 
     @Override
@@ -109,6 +127,7 @@ final class CompareAndSet
         }
         out.writeObject(update);
         WireValues.writeAll(present, WireValues::writeId, out);
+        WireValues.writeAll(absent, WireValues::writeId, out);
     }
 
     @Override
@@ -117,5 +136,6 @@ final class CompareAndSet
         expectedChange = expectedRevision == ABSENT ? null : WireValues.readId(in);
         update = RecordValue.complete(in.readObject());
         present = Set.copyOf(WireValues.readAll(in, WireValues::readId));
+        absent = Set.copyOf(WireValues.readAll(in, WireValues::readId));
     }
 }

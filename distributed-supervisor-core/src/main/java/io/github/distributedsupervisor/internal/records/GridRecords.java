@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -89,33 +88,35 @@ final class GridRecords {
      * Changes a record with {@link CompareAndSet}. If the answer is lost, reads the record to find out whether the
      * change was applied.
      */
-    CompletableFuture<Outcome> change(@Nullable ChildRecord expected, ChildRecord update, Set<String> present) {
+    CompletableFuture<Outcome> change(
+            @Nullable ChildRecord expected, ChildRecord update, Registry.Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        change(expected, update, present, result, false);
+        change(expected, update, condition, result, false);
         return result;
     }
 
     /** Creates a new record. Fails when the member that should keep it does not have this library. */
-    CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Set<String> present) {
+    CompletableFuture<Outcome> create(
+            @Nullable ChildRecord previous, ChildRecord created, Registry.Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        change(previous, created, present, result, true);
+        change(previous, created, condition, result, true);
         return result;
     }
 
     private void change(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Set<String> present,
+            Registry.Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail) {
-        CompareAndSet change = new CompareAndSet(expected, update, present);
+        CompareAndSet change = new CompareAndSet(expected, update, condition);
         BiConsumer<@Nullable Outcome, @Nullable Throwable> answer = (outcome, failure) -> {
             if (failure == null && outcome != null) {
-                result.complete(outcome);
+                result.complete(change.complete(outcome));
             } else {
                 // the failure may come from a member that only keeps a backup, so the change may have been applied
                 boolean refused = mayFail && RegistrySerialization.isOfForeignMember(failure);
-                settle(expected, update, present, result, mayFail, refused ? failure : null);
+                settle(expected, update, condition, result, mayFail, refused ? failure : null);
             }
         };
         calls.change(update.name(), change, answer);
@@ -124,7 +125,7 @@ final class GridRecords {
     private void settle(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Set<String> present,
+            Registry.Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail,
             @Nullable Throwable refusal) {
@@ -140,7 +141,7 @@ final class GridRecords {
                             } else if (ChildRecord.same(current, expected)) {
                                 // not applied yet: repeat the change. It has the same change id, so it has no effect if
                                 // the first attempt arrives late
-                                calls.later(() -> change(expected, update, present, result, mayFail));
+                                calls.later(() -> change(expected, update, condition, result, mayFail));
                             } else {
                                 result.complete(Outcome.of(false, current));
                             }

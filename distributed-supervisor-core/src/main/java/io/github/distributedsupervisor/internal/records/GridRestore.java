@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class GridRestore {
 
-    private static final int CHUNK = 500;
+    private static final int CHUNK = 100;
+    private static final int MOST_RELOADED = 500;
     private static final long CHUNK_SECONDS = 60;
 
     private final PartitionService partitions;
@@ -75,7 +76,7 @@ final class GridRestore {
      */
     void reloadUnreadable(List<ChildRecord> placeholders) throws Exception {
         Map<String, ChildRecord> expected = new HashMap<>();
-        placeholders.stream().limit(CHUNK).forEach(record -> expected.put(record.name(), record));
+        placeholders.stream().limit(MOST_RELOADED).forEach(record -> expected.put(record.name(), record));
         Map<String, ChildRecord> found = store.load(List.copyOf(expected.keySet()));
         for (ChildRecord placeholder : expected.values()) {
             if (!found.containsKey(placeholder.name())) {

@@ -8,7 +8,7 @@ public enum Phase {
     RUNNING,
     /** The child has crashed, and its host restarts it. */
     RESTARTING,
-    /** Its host stops it permanently. */
+    /** It is being stopped permanently. If its node was lost, it is removed when that node can no longer run it. */
     STOPPING,
     /**
      * Handed off by its host, with its state. The target claims it. If there is no target, the coordinator chooses the

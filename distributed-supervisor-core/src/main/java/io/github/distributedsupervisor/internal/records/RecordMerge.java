@@ -58,7 +58,9 @@ final class RecordMerge {
         boolean smallerIsNewer = quorum && existing.phase() != Phase.STOPPING && isNewer(merging, existing);
         ChildRecord winner = smallerIsNewer ? merging : existing;
         ChildRecord other = smallerIsNewer ? existing : merging;
-        return sameInstance && !establishes(other, winner) ? winner : keep(winner, other);
+        // a host on the larger side does not know the record of the smaller side; a higher incarnation tells it
+        boolean hostKnowsIt = sameInstance && !smallerIsNewer && !establishes(other, winner);
+        return hostKnowsIt ? winner : keep(winner, other);
     }
 
     private static boolean isNewer(ChildRecord one, ChildRecord other) {

@@ -6,7 +6,6 @@ import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.spi.merge.MergingEntry;
 import com.hazelcast.spi.merge.SplitBrainMergePolicy;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +40,9 @@ public final class RecordMergePolicy
     @Override
     public Object merge(
             MergingEntry<String, RecordValue> merging, @Nullable MergingEntry<String, RecordValue> existing) {
-        ChildRecord smaller = Objects.requireNonNull(read(merging));
+        ChildRecord smaller = read(merging);
         ChildRecord larger = existing == null ? null : read(existing);
-        if (smaller.unreadable() || (larger != null && larger.unreadable())) {
+        if (smaller == null || smaller.unreadable() || (larger != null && larger.unreadable())) {
             return existing == null
                     ? merging.getRawValue()
                     : existing.getRawValue(); // unchanged, so that the merge of the other records continues
@@ -53,8 +52,8 @@ public final class RecordMergePolicy
         return new RecordValue(RecordMerge.merge(larger, smaller, quorum));
     }
 
-    private static @Nullable ChildRecord read(MergingEntry<String, ?> entry) {
-        return RecordValue.read(entry.getKey(), entry::getDeserializedValue);
+    private static @Nullable ChildRecord read(MergingEntry<?, ?> entry) {
+        return RecordValue.readEntry(entry::getKey, entry::getDeserializedValue);
     }
 
     @Override

@@ -30,13 +30,15 @@ public final class RecordValue implements RegistrySerialization.Numbered {
 
     /** The record of an entry. Null when there is none, or when the key is not a string. */
     static @Nullable ChildRecord read(Entry<?, ?> entry) {
-        Object key;
+        return readEntry(entry::getKey, entry::getValue);
+    }
+
+    static @Nullable ChildRecord readEntry(Supplier<?> key, Supplier<? extends @Nullable Object> value) {
         try {
-            key = entry.getKey();
+            return key.get() instanceof String name ? read(name, value) : null;
         } catch (HazelcastSerializationException e) {
             return null;
         }
-        return key instanceof String name ? read(name, entry::getValue) : null;
     }
 
     /**

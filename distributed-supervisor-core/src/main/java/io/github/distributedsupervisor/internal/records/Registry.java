@@ -47,6 +47,23 @@ public class Registry {
             Executor storeThreads) {}
 
     /**
+     * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is the
+     * member that has the partition of the record.
+     *
+     * @param present the ids of members that it must see
+     * @param absent the ids of members that it must not see
+     */
+    public record Condition(Set<String> present, Set<String> absent) {
+
+        public static final Condition NONE = new Condition(Set.of(), Set.of());
+
+        /** The host of this record must not be a member. */
+        public static Condition hostIsGone(ChildRecord record) {
+            return new Condition(Set.of(), record.host() == null ? Set.of() : Set.of(record.host()));
+        }
+    }
+
+    /**
      * @param executor completes futures
      * @param scheduler schedules retries
      * @param stopped when true, failed reads are no longer repeated
@@ -88,30 +105,23 @@ public class Registry {
      * stops.
      */
     public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
-        return compareAndSet(expected, update, Set.of());
+        return compareAndSet(expected, update, Condition.NONE);
     }
 
-    /**
-     * Like {@link #compareAndSet(ChildRecord, ChildRecord)}, but changes the record only if its owner sees certain
-     * members. The owner is the member that has the partition of the record.
-     *
-     * @param present the ids of the members that the owner must see; otherwise the change is not applied
-     */
+    /** Like {@link #compareAndSet(ChildRecord, ChildRecord)}, with a condition. */
     public CompletableFuture<Outcome> compareAndSet(
-            @Nullable ChildRecord expected, ChildRecord update, Set<String> present) {
-        return save(grid.change(expected, update, present), (store, record) -> store.save(record));
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        return save(grid.change(expected, update, condition), (store, record) -> store.save(record));
     }
 
     /**
      * Creates the record of a new child. The future fails with a {@link RecordStoreException} in two cases: the member
      * that should keep the record does not have this library, or the store does not save the record. In the second case
      * the record is removed again.
-     *
-     * @param present the ids of the members that the owner of the record must see; otherwise nothing is created
      */
-    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Set<String> present) {
+    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        grid.create(previous, created, present)
+        grid.create(previous, created, condition)
                 .whenCompleteAsync(
                         (outcome, failure) -> {
                             Member owner =
@@ -171,7 +181,7 @@ public class Registry {
                 String.valueOf(failure.getMessage()),
                 "");
         ChildRecord removed = created.removed(why, created.changedAt());
-        grid.change(created, removed, Set.of())
+        grid.change(created, removed, Condition.NONE)
                 .whenCompleteAsync(
                         (undone, unknown) -> {
                             ChildRecord tombstone = undone == null || !undone.applied() ? null : undone.current();
@@ -285,8 +295,8 @@ public class Registry {
     }
 
     /**
-     * The number of changes to the records that this member owns. Does not count records that a Hazelcast client
-     * removes.
+     * The number of changes to the records that this member owns. Does not count the checkpoints and runs of running
+     * children, nor records that a Hazelcast client removes.
      */
     public long changes() {
         return RegistryMap.changes(hazelcast);
@@ -308,13 +318,10 @@ public class Registry {
         try {
             return all.where(new PoisonSuspectsFilter());
         } catch (HazelcastSerializationException e) { // a member does not have this library
-            return all().stream().filter(PoisonSuspectsFilter::accepts).toList();
+            return all.where(Predicates.alwaysTrue()).stream()
+                    .filter(PoisonSuspectsFilter::accepts)
+                    .toList();
         }
-    }
-
-    /** All records. Blocks. */
-    public List<ChildRecord> all() {
-        return all.where(Predicates.alwaysTrue());
     }
 
     /** The records with the given names, without those that do not exist. Blocks. */

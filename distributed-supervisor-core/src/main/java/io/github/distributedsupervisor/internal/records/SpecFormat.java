@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes a {@link StoredSpec}, which is part of records and requests. */
 public final class SpecFormat {
 
+    private static final Shutdown USUAL_SHUTDOWN = Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT);
+
     private SpecFormat() {}
 
     public static void write(StoredSpec spec, DataOutput out) throws IOException {
@@ -53,13 +55,20 @@ public final class SpecFormat {
                 requireText(in),
                 Objects.requireNonNull(readBytes(in)),
                 Restart.values()[in.readByte()],
-                new Shutdown(Shutdown.Mode.values()[in.readByte()], Duration.ofMillis(in.readLong())),
-                new RestartIntensity(in.readInt(), Duration.ofMillis(in.readLong())),
+                shared(
+                        USUAL_SHUTDOWN,
+                        new Shutdown(Shutdown.Mode.values()[in.readByte()], Duration.ofMillis(in.readLong()))),
+                shared(RestartIntensity.DEFAULT, new RestartIntensity(in.readInt(), Duration.ofMillis(in.readLong()))),
                 pin(readText(in), in.readBoolean()),
                 in.readLong(),
                 Set.copyOf(readAll(in, WireValues::requireText)),
                 List.copyOf(readAll(in, SpecFormat::readRun)),
                 in.readBoolean());
+    }
+
+    /** Lets all children with the usual value share one object. */
+    private static <T> T shared(T usual, T read) {
+        return usual.equals(read) ? usual : read;
     }
 
     private static void writeRun(PlannedRun run, DataOutput out) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -151,7 +152,8 @@ final class StoreClient {
         if (isUnavailable()) { // perhaps it answers again
             ask().whenCompleteAsync((noAnswer, never) -> refuse(record, saved, noAnswer), Runnable::run);
         }
-        later(SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
+        Future<?> limit = later(SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
+        saved.whenCompleteAsync((done, failure) -> limit.cancel(false), Runnable::run);
         return saved;
     }
 
@@ -214,7 +216,7 @@ final class StoreClient {
     private void saveReady() {
         for (Attempt attempt = begin(); attempt != null; attempt = begin()) {
             Attempt begun = attempt;
-            later(PATIENCE_MILLIS, () -> {
+            Future<?> check = later(PATIENCE_MILLIS, () -> {
                 if (isUnderWay(begun)) {
                     ask();
                 }
@@ -229,7 +231,10 @@ final class StoreClient {
                         }
                         return true;
                     },
-                    (done, failure) -> ended(begun, failure));
+                    (done, failure) -> {
+                        check.cancel(false);
+                        ended(begun, failure);
+                    });
         }
     }
 
@@ -489,11 +494,12 @@ final class StoreClient {
 
     // ---- helpers
 
-    private void later(long millis, Runnable action) {
+    /** The action keeps its record in memory until it has run or is cancelled. */
+    private Future<?> later(long millis, Runnable action) {
         try {
-            scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
+            return scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed", e);
+            return CompletableFuture.failedFuture(e); // closed
         }
     }
 

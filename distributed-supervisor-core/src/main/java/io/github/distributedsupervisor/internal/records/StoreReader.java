@@ -13,15 +13,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records from a {@link ChildStore}. Blocks, but only up to a time limit. */
+/**
+ * Reads records from a {@link ChildStore}. Blocks, but only up to a time limit. One thread uses it, for one restore.
+ */
 final class StoreReader {
 
-    /** The limit for reading all names or many records. */
-    private static final long READ_MILLIS = 30_000;
+    private static final long NAMES_MILLIS = 30_000;
+    private static final long LOAD_MILLIS = 10_000;
+
+    /** When more single records than this are not loaded in time, the store counts as failed. */
+    private static final int MOST_HANGING = 3;
 
     private final String node;
     private final StoreCalls calls;
     private final Supplier<CompletableFuture<@Nullable Throwable>> ask;
+    private int hangingRecords;
 
     /**
      * @param node this node, for messages
@@ -35,7 +41,7 @@ final class StoreReader {
 
     /** Blocks. */
     Set<String> names() {
-        return read(ChildStore::names);
+        return read(NAMES_MILLIS, ChildStore::names);
     }
 
     /**
@@ -46,13 +52,14 @@ final class StoreReader {
     Map<String, ChildRecord> load(List<String> names) {
         Map<String, ChildRecord> records = new HashMap<>();
         try {
-            read(store -> store.load(names)).forEach((name, content) -> records.put(name, parse(name, content)));
+            read(LOAD_MILLIS, store -> store.load(names))
+                    .forEach((name, content) -> records.put(name, parse(name, content)));
         } catch (RecordStoreException e) {
-            if (e.getCause() instanceof TimeoutException) {
-                throw e;
-            }
             requireAnswer(); // the store answers, so one of the records causes the failure: load them in smaller groups
             if (names.size() == 1) {
+                if (e.getCause() instanceof TimeoutException && ++hangingRecords > MOST_HANGING) {
+                    throw e;
+                }
                 records.put(names.get(0), unreadable(names.get(0), e));
             } else {
                 int half = names.size() / 2;
@@ -71,10 +78,10 @@ final class StoreReader {
         }
     }
 
-    private <T> T read(Function<ChildStore, T> action) {
+    private <T> T read(long limitMillis, Function<ChildStore, T> action) {
         requireAnswer();
         CompletableFuture<T> result = new CompletableFuture<>();
-        calls.call(READ_MILLIS, action, (value, failure) -> {
+        calls.call(limitMillis, action, (value, failure) -> {
             if (failure == null) {
                 result.complete(value);
             } else {

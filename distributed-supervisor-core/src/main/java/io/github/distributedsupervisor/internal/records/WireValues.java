@@ -41,8 +41,12 @@ final class WireValues {
     }
 
     static <T> List<T> readAll(DataInput in, Reader<T> reader) throws IOException {
+        int count = in.readInt();
+        if (count == 0) {
+            return List.of();
+        }
         List<T> values = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int left = count; left > 0; left--) {
             values.add(reader.read(in));
         }
         return values;

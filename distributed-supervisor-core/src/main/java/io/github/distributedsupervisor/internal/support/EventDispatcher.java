@@ -37,14 +37,19 @@ public final class EventDispatcher {
 
     /** Queues an event for all listeners. Returns at once. */
     public void dispatch(Consumer<SupervisorListener> event) {
-        queues.forEach(queue -> queue.offer(event));
+        dispatch(0, event);
+    }
+
+    /** @param extraBytes the estimated size of the failures and texts in the event */
+    public void dispatch(long extraBytes, Consumer<SupervisorListener> event) {
+        queues.forEach(queue -> queue.offer(extraBytes, event));
     }
 
     /** Queues an event of a child for the listeners that want events of this child. Returns at once. */
-    public void dispatch(String child, Consumer<SupervisorListener> event) {
+    public void dispatch(String child, long extraBytes, Consumer<SupervisorListener> event) {
         for (ListenerQueue queue : queues) {
             if (queue.wants(child)) {
-                queue.offer(event);
+                queue.offer(extraBytes, event);
             }
         }
     }

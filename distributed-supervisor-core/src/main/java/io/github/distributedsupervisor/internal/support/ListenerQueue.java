@@ -20,20 +20,27 @@ final class ListenerQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerQueue.class);
 
+    /** The estimated size of an event without its failures and texts. */
+    private static final int EVENT_BYTES = 320;
+
     private final SupervisorListener listener;
     private final String namePrefix;
     private final Executor executor;
-    private final int capacity;
+    private final long mostBytes;
     private final LongAdder dropped;
-    private final ArrayDeque<Consumer<SupervisorListener>> events = new ArrayDeque<>();
+    private final ArrayDeque<Waiting> events = new ArrayDeque<>();
+    private long bytes;
     private boolean telling;
     private boolean closed;
 
+    private record Waiting(Consumer<SupervisorListener> event, long bytes) {}
+
+    /** @param capacity how many events without failures and texts may wait */
     ListenerQueue(SupervisorListener listener, Executor executor, int capacity, LongAdder dropped) {
         this.listener = listener;
         this.namePrefix = Objects.requireNonNull(listener.namePrefix(), () -> "namePrefix of listener " + listener);
         this.executor = executor;
-        this.capacity = capacity;
+        this.mostBytes = (long) capacity * EVENT_BYTES;
         this.dropped = dropped;
     }
 
@@ -41,12 +48,14 @@ final class ListenerQueue {
         return child.startsWith(namePrefix);
     }
 
-    synchronized void offer(Consumer<SupervisorListener> event) {
-        if (closed || events.size() >= capacity) {
+    synchronized void offer(long extraBytes, Consumer<SupervisorListener> event) {
+        if (closed || bytes >= mostBytes) {
             dropped.increment();
             return;
         }
-        events.add(event);
+        Waiting waiting = new Waiting(event, EVENT_BYTES + extraBytes);
+        events.add(waiting);
+        bytes += waiting.bytes();
         if (!telling) {
             telling = true;
             try {
@@ -68,9 +77,13 @@ final class ListenerQueue {
     }
 
     private synchronized @Nullable Consumer<SupervisorListener> next() {
-        Consumer<SupervisorListener> event = events.poll();
-        telling = event != null;
-        return event;
+        Waiting waiting = events.poll();
+        telling = waiting != null;
+        if (waiting == null) {
+            return null;
+        }
+        bytes -= waiting.bytes();
+        return waiting.event();
     }
 
     private void tell(Consumer<SupervisorListener> event) {

@@ -52,9 +52,14 @@ public final class SharedSpace {
             return false;
         }
 
+        /** Counts a message that is in memory already, even above the limit. */
+        public void add(long size) {
+            own.addAndGet(size);
+            used.addAndGet(size);
+        }
+
         public void release(long size) {
-            own.addAndGet(-size);
-            used.addAndGet(-size);
+            add(-size);
         }
     }
 }

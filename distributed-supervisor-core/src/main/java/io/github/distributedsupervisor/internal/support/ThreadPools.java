@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public final class ThreadPools implements Threads {
     private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int MOST_WAITING = 256;
+    private static final long CLOSE_CHECK_MILLIS = 100;
     private static final Duration IDLE = Duration.ofSeconds(10);
     // longer than IDLE, because each of these threads creates its own codec
     private static final Duration IDLE_CHILD_THREAD = Duration.ofSeconds(60);
@@ -245,6 +247,15 @@ public final class ThreadPools implements Threads {
     /** Runs the user's placement strategy. */
     public ExecutorService placement() {
         return placement;
+    }
+
+    /** Closes as soon as a condition holds. Does not wait. */
+    public void closeWhen(BooleanSupplier unused) {
+        if (unused.getAsBoolean()) {
+            close();
+        } else {
+            scheduler.schedule(() -> closeWhen(unused), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Ends all threads, except those of children that ignore their interruption. */

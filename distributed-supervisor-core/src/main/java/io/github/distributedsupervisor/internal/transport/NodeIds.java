@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /** Converts node ids between text and UUID, and caches the results, because each message contains one. */
-final class NodeIds {
+public final class NodeIds {
 
     private static final int MANY = 1_000;
 
@@ -29,7 +29,10 @@ final class NodeIds {
     }
 
     static String read(ObjectDataInput in) throws IOException {
-        UUID id = new UUID(in.readLong(), in.readLong());
+        return textOf(new UUID(in.readLong(), in.readLong()));
+    }
+
+    public static String textOf(UUID id) {
         String known = BY_ID.get(id);
         return known != null ? known : remember(BY_ID, id, id.toString());
     }

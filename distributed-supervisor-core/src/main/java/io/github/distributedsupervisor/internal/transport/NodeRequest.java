@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -145,6 +146,16 @@ public record NodeRequest(
 
     public static NodeRequest start(StoredSpec spec, UUID id) {
         return new NodeRequest(Kind.START, spec.name(), 0, null, id, spec, Map.of(), null);
+    }
+
+    /**
+     * @param seen the record of the child to terminate; null when the sender has found none
+     * @param incarnation the only incarnation to terminate; 0 for any
+     */
+    public static NodeRequest terminate(String name, @Nullable ChildRecord seen, long incarnation) {
+        UUID start = seen == null ? null : seen.startId();
+        Map<String, Long> known = seen == null ? Map.of() : Map.of(name, seen.incarnation());
+        return new NodeRequest(Kind.TERMINATE, name, incarnation, null, start, null, known, null);
     }
 
     /**

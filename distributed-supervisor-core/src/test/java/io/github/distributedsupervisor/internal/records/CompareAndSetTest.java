@@ -24,12 +24,26 @@ class CompareAndSetTest {
     @Test
     void createsARecordWhereThereIsNone() {
         ChildRecord created = Records.created(1);
-        Outcome outcome = new CompareAndSet(null, created).process(entry);
+        CompareAndSet change = new CompareAndSet(null, created);
+        Outcome outcome = change.complete(change.process(entry));
 
         assertThat(outcome.applied()).isTrue();
         assertThat(stored().changeId()).isEqualTo(created.changeId());
         assertThat(stored().revision()).isEqualTo(1);
         assertThat(outcome.current()).isEqualTo(stored());
+    }
+
+    @Test
+    void answerToCheckpointOmitsState() {
+        ChildRecord first = apply(null, Records.created(1));
+        CompareAndSet change = new CompareAndSet(first, first.checkpointed(new byte[100_000]));
+
+        Outcome answer = copyOf(change).process(entry);
+
+        assertThat(SERIALIZATION.toData(answer).totalSize()).isLessThan(100);
+        assertThat(change.complete(copyOf(answer)).current())
+                .usingRecursiveComparison()
+                .isEqualTo(stored());
     }
 
     @Test
@@ -91,7 +105,7 @@ class CompareAndSetTest {
     void repeatedChangeIsAppliedOnce() {
         ChildRecord first = apply(null, Records.created(1));
         CompareAndSet change = new CompareAndSet(first, first.running(2));
-        Outcome once = change.process(entry);
+        Outcome once = change.complete(change.process(entry));
         Outcome twice = copyOf(change).process(entry);
 
         assertThat(twice.applied()).isTrue();
@@ -196,7 +210,8 @@ class CompareAndSetTest {
     }
 
     private ChildRecord apply(ChildRecord expected, ChildRecord update) {
-        Outcome outcome = copyOf(new CompareAndSet(expected, update)).process(entry);
+        CompareAndSet change = copyOf(new CompareAndSet(expected, update));
+        Outcome outcome = change.complete(change.process(entry));
         assertThat(outcome.applied()).isTrue();
         return outcome.current();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.map.IMap;
 import java.lang.reflect.Proxy;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,7 +49,7 @@ class GridRecordsTest {
                     Runnable::run,
                     scheduler,
                     () -> false);
-            CompletableFuture<Outcome> outcome = records.change(null, Records.created(1), Set.of());
+            CompletableFuture<Outcome> outcome = records.change(null, Records.created(1), Registry.Condition.NONE);
 
             records.memberLeft();
 

@@ -85,7 +85,9 @@ class RecordMergeTest {
         ChildRecord checkpointed = before.checkpointed(new byte[] {1}).withRevision(before.revision() + 1);
         ChildRecord takenOver = before.claimedBy("d", 5_000).running(5_001);
 
-        assertThat(RecordMerge.merge(before, checkpointed, true)).isSameAs(checkpointed);
+        ChildRecord merged = RecordMerge.merge(before, checkpointed, true);
+        assertThat(merged.state()).containsExactly(1);
+        assertThat(merged.incarnation()).as("tells the host").isGreaterThan(before.incarnation());
         assertThat(RecordMerge.merge(checkpointed, before, true)).isSameAs(checkpointed);
         assertThat(RecordMerge.merge(before, takenOver, true).host()).isEqualTo("d");
     }

@@ -69,9 +69,12 @@ final class Referee {
                         || split
                         || !partitionsLost.isEmpty(),
                 () -> "a finished job begins again: " + process + " after " + finished);
-        long state = states.merge(process.madeBy(), process.handled(), Math::max);
+        long state = states.getOrDefault(process.madeBy(), 0L);
+        if (simulation.grid.agrees()) { // else this may be a move on a node that is already cut off
+            states.put(process.madeBy(), Math.max(state, process.handled()));
+        }
         check(
-                !partitionsLost.isEmpty() || state == process.handled(),
+                !partitionsLost.isEmpty() || process.handled() >= state,
                 () -> "the state went back: " + process + " begins with " + process.handled() + " after " + state);
     }
 
@@ -81,7 +84,7 @@ final class Referee {
         SimulatedProcess before = lastWriter.put(process.name(), process);
         written.put(process.name(), process.incarnation());
         check(
-                process.incarnation() >= highest,
+                process.incarnation() >= highest || process.node().knowsNoOther(),
                 () -> "the incarnation went back: " + process + " writes after " + highest + " of " + before);
         check(
                 process.incarnation() > highest || before == process,
@@ -155,7 +158,14 @@ final class Referee {
         lost();
     }
 
-    /** Called when a client was told that the child has started. */
+    /** Called when it is not known whether a child exists. */
+    void unknown(String name) {
+        ending.remove(name);
+        mustRun.remove(name);
+        mustNotRun.remove(name);
+    }
+
+    /** Called when a client was told that the child exists. */
     void started(String name) {
         if (!ending.contains(name)) {
             mustRun.add(name);

@@ -13,13 +13,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates users and operators. Four children are started again and again, and must keep running. Two are started once
  * and terminated once. For most seeds, these six have a schedule, and operators restart, move and unpin some of them.
- * Two more come and go: one sleeps when nobody wakes it, the other is a job that ends by itself.
+ * Two more come and go: one sleeps when nobody wakes it, the other is a job that ends by itself. The last one is started
+ * and terminated in turn.
  */
 final class SimulatedClients {
 
@@ -29,10 +32,13 @@ final class SimulatedClients {
     /** A temporary child, which ends when its work is done. */
     static final String JOB = "child-7";
 
+    private static final String IN_TURN = "child-8";
+
     private static final long ASLEEP_AFTER = 1_500;
     private static final PlannedRun BEAT =
             new PlannedRun("beat", Duration.ofMillis(Referee.PERIOD).toString(), Missed.ONCE, 0, null);
     private static final long PATIENCE = 5_000;
+    private static final long ANSWER = 1_000;
 
     private final Simulation simulation;
 
@@ -47,16 +53,23 @@ final class SimulatedClients {
         for (String name : List.of("child-4", "child-5")) {
             long at = simulation.between(0, 3_000);
             simulation.after(at, () -> start(name, Restart.PERMANENT));
-            simulation.after(at + PATIENCE + simulation.between(100, until - 9_000), () -> terminate(name, true));
+            simulation.after(
+                    at + PATIENCE + simulation.between(100, until - 9_000),
+                    () -> terminate(name, status -> {
+                        if (status == Status.OK) {
+                            simulation.referee.terminated(name);
+                        }
+                    }));
         }
         for (String name : List.of("child-6", "child-7")) {
             Restart restart = name.equals(JOB) ? Restart.TEMPORARY : Restart.PERMANENT;
             for (int i = 0; i < 3; i++) {
                 simulation.after(simulation.between(0, until), () -> start(name, restart));
-                simulation.after(simulation.between(0, until), () -> terminate(name, false));
+                simulation.after(simulation.between(0, until), () -> terminate(name, status -> {}));
                 simulation.after(simulation.between(0, until), () -> wake(name));
             }
         }
+        startAndTerminate(IN_TURN, until);
         for (int i = simulation.random.nextInt(6); i > 0; i--) {
             String name = "child-" + simulation.random.nextInt(6);
             simulation.after(simulation.between(3_000, until), () -> operate(name));
@@ -72,8 +85,57 @@ final class SimulatedClients {
         });
     }
 
+    /**
+     * Sends each request only after the previous one was answered, so the last answer says whether the child exists. When
+     * a split begins, not all members know of it yet, and an answer may be undone after the split. So it does not count,
+     * and the next request waits until the split is over.
+     */
+    private void startAndTerminate(String name, long until) {
+        if (simulation.elapsed() >= until) {
+            return;
+        }
+        simulation.referee.unknown(name);
+        start(name, Restart.PERMANENT, () -> {
+            if (simulation.grid.agrees()) {
+                simulation.referee.started(name);
+                later(() -> terminateAndStart(name, until));
+            } else {
+                whenUnited(() -> startAndTerminate(name, until));
+            }
+        });
+    }
+
+    private void terminateAndStart(String name, long until) {
+        if (simulation.elapsed() < until) {
+            terminate(name, status -> {
+                if (simulation.grid.agrees()) {
+                    simulation.referee.terminated(name);
+                    later(() -> startAndTerminate(name, until));
+                } else {
+                    whenUnited(() -> startAndTerminate(name, until));
+                }
+            });
+        }
+    }
+
+    private void whenUnited(Runnable action) {
+        later(() -> {
+            if (simulation.grid.quiet()) {
+                action.run();
+            } else {
+                whenUnited(action);
+            }
+        });
+    }
+
     private void start(String name, Restart restart) {
+        start(name, restart, () -> simulation.referee.started(name));
+    }
+
+    /** @param then runs when the child exists, even if another request has started it */
+    private void start(String name, Restart restart, Runnable then) {
         UUID id = new UUID(simulation.random.nextLong(), simulation.random.nextLong());
+        boolean orGet = name.equals(IN_TURN);
         boolean stays = !name.equals(SLEEPER) && restart == Restart.PERMANENT;
         StoredSpec spec = new StoredSpec(
                 TYPE,
@@ -85,11 +147,11 @@ final class SimulatedClients {
                 null,
                 name.equals(SLEEPER) ? ASLEEP_AFTER : 0,
                 Set.of(),
-                stays && !simulation.idle ? List.of(BEAT) : List.of(),
+                stays && !orGet && !simulation.idle ? List.of(BEAT) : List.of(),
                 false);
         request(NodeRequest.start(spec, id), name, simulation.now() + PATIENCE, status -> {
-            if (status == Status.OK && stays) {
-                simulation.referee.started(name);
+            if (stays && (status == Status.OK || (orGet && status == Status.TAKEN))) {
+                then.run();
             }
         });
     }
@@ -121,52 +183,66 @@ final class SimulatedClients {
                         Runnable::run);
     }
 
-    /** @param forGood whether the child is never started again */
-    private void terminate(String name, boolean forGood) {
+    private void terminate(String name, Consumer<Status> then) {
         simulation.referee.terminating(name);
-        terminate(name, forGood, simulation.now() + PATIENCE);
+        terminate(name, simulation.now() + PATIENCE, then);
     }
 
-    /** Reads the record first, so that only the child that it describes is terminated. */
-    private void terminate(String name, boolean forGood, long deadline) {
+    /**
+     * Reads the record first, so that only the child that it describes is terminated. The record must not be outdated, so
+     * the lease of the node is confirmed after that.
+     */
+    private void terminate(String name, long deadline, Consumer<Status> then) {
         SimulatedNode asker = anyNode();
         if (simulation.now() >= deadline) {
             return;
         }
         if (asker == null) {
-            later(() -> terminate(name, forGood, deadline));
+            later(() -> terminate(name, deadline, then));
             return;
         }
-        asker.registry()
+        CompletableFuture<@Nullable ChildRecord> confirmed = asker.registry()
                 .read(name)
-                .whenCompleteAsync(
-                        (record, failure) -> {
-                            if (failure != null) {
-                                later(() -> terminate(name, forGood, deadline));
-                            } else {
-                                terminate(name, record, forGood, deadline);
-                            }
-                        },
+                .thenComposeAsync(
+                        record -> asker.keeper().confirmation().thenApplyAsync(done -> record, Runnable::run),
                         Runnable::run);
+        confirmed.whenCompleteAsync(
+                (record, failure) -> {
+                    if (failure != null) {
+                        later(() -> terminate(name, deadline, then));
+                    } else {
+                        terminate(name, record, deadline, then);
+                    }
+                },
+                Runnable::run);
+        simulation.after(ANSWER, () -> confirmed.completeExceptionally(SimulatedTransport.NO_ANSWER));
     }
 
-    private void terminate(String name, @Nullable ChildRecord seen, boolean forGood, long deadline) {
-        UUID start = seen == null ? null : seen.startId();
-        request(NodeRequest.about(NodeRequest.Kind.TERMINATE, name, 0, start), name, deadline, status -> {
+    private void terminate(String name, @Nullable ChildRecord seen, long deadline, Consumer<Status> then) {
+        request(NodeRequest.terminate(name, seen, 0), name, deadline, status -> {
             if (status == Status.TAKEN) {
-                terminate(name, forGood, deadline); // the name was just started again
-            } else if (status == Status.OK && forGood) {
-                simulation.referee.terminated(name);
+                terminate(name, deadline, then); // the name was just started again
+            } else {
+                then.accept(status);
             }
         });
     }
 
     /** Sends a request to the coordinator that a random node knows. Repeats it until there is an answer. */
     private void request(NodeRequest request, String name, long deadline, Consumer<Status> answered) {
+        AtomicBoolean first = new AtomicBoolean(true); // a repeated request can have two answers
+        ask(request, name, deadline, status -> {
+            if (first.getAndSet(false)) {
+                answered.accept(status);
+            }
+        });
+    }
+
+    private void ask(NodeRequest request, String name, long deadline, Consumer<Status> answered) {
         if (simulation.now() >= deadline) {
             return;
         }
-        Runnable again = () -> later(() -> request(request, name, deadline, answered));
+        Runnable again = () -> later(() -> ask(request, name, deadline, answered));
         SimulatedNode asker = anyNode();
         String coordinator = asker == null ? null : asker.directory().coordinatorOf(name);
         if (coordinator == null) {

@@ -258,6 +258,11 @@ final class SimulatedGrid {
                 && clusters.get(0).quiet();
     }
 
+    /** Whether all members of each cluster know who belongs to it. */
+    boolean agrees() {
+        return clusters.stream().allMatch(SimulatedCluster::quiet);
+    }
+
     SimulatedCluster only() {
         return clusters.get(0);
     }

@@ -31,6 +31,8 @@ import java.util.UUID;
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
 final class SimulatedNode {
 
+    private static final long LEASE_MILLIS =
+            QuorumGuard.holdOf(Simulation.LONGEST_LEASE).toMillis();
     private static final Duration DRAIN = Duration.ofSeconds(20);
     private static final EventDispatcher NOBODY_LISTENS = new EventDispatcher(List.of(), Thread::new);
     private static final ChildTypes TYPES = new ChildTypes(
@@ -93,6 +95,8 @@ final class SimulatedNode {
     private long endedAt;
     private boolean paused;
     private long pausedAt;
+    private long stoodStillAt;
+    private long clockSetAt;
     private long pauses;
     private boolean merging;
     private boolean leaseWasOver;
@@ -160,8 +164,16 @@ final class SimulatedNode {
         return "" + (char) ('a' + number);
     }
 
-    /** Sets the wall clock. If that ends the lease early, the node notices it in its next round. */
+    /**
+     * Sets the wall clock. If that ends the lease early, the node notices it in its next round. Does nothing while a
+     * lease depends on the wall clock, because the monotonic clock has stood still.
+     */
     void setClock(long skew) {
+        if (simulation.now() - stoodStillAt < LEASE_MILLIS) {
+            return;
+        }
+        simulation.trace(this, "GETS ANOTHER TIME");
+        clockSetAt = simulation.now();
         clock.jumpTo(skew);
         lookAtLease();
         lostLeaseAt += lease.dividedBy(4).toMillis();
@@ -223,6 +235,11 @@ final class SimulatedNode {
 
     boolean isReady() {
         return awake() && directory.state() == NodeState.READY;
+    }
+
+    /** Whether this is a new process that has never heard of another node. */
+    boolean knowsNoOther() {
+        return guard.counted() < 2;
     }
 
     boolean mayRun() {
@@ -315,8 +332,9 @@ final class SimulatedNode {
         }
         paused = false;
         lostLeaseAt = simulation.now();
-        if (clockStood) {
+        if (clockStood && pausedAt - clockSetAt > LEASE_MILLIS) {
             clock.standStill(simulation.now() - pausedAt);
+            stoodStillAt = simulation.now();
         }
         lookAtLease();
         List<Runnable> late = List.copyOf(held);

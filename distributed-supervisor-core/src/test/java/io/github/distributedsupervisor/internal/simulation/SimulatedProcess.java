@@ -320,4 +320,9 @@ final class SimulatedProcess implements RunningChild {
     public String toString() {
         return name + "/" + incarnation + " on " + node.id();
     }
+
+    @Override
+    public void hurry() {
+        throw new UnsupportedOperationException("no simulated node is closed");
+    }
 }

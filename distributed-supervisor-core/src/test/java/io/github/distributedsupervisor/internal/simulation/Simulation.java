@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a cluster with random faults, on one thread and with a simulated clock. The same seed gives the same run.
@@ -30,7 +30,7 @@ final class Simulation {
     static final int PARTITIONS = 6;
     static final int FIRST_NODES = 3;
     static final List<String> NAMES =
-            IntStream.range(0, 8).mapToObj(i -> "child-" + i).toList();
+            IntStream.range(0, 9).mapToObj(i -> "child-" + i).toList();
     private static final long START = 1_000_000;
     private static final long FAULTS_UNTIL = 20_000;
     private static final long LONGEST_MESSAGE = 4_000;
@@ -53,14 +53,14 @@ final class Simulation {
     final Referee referee;
     final boolean eventsSuppressed;
     final boolean slow;
-    /** Whether children have no schedules. Then no runs are written to the records, and the nodes can become idle. */
+    /** Whether children have no schedules. Then no runs are written to the records. */
     final boolean idle;
 
     private final Mitigation off;
     private final boolean traced;
     private final Deque<String> trace = new ArrayDeque<>();
-    /** The planned actions, by the millisecond in which they run. */
-    private final Map<Long, Deque<Runnable>> events = new HashMap<>();
+    /** The actions of each millisecond since the start. */
+    private final List<@Nullable Deque<Runnable>> events = new ArrayList<>();
 
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<String, Integer> crashes = new TreeMap<>();
@@ -103,7 +103,7 @@ final class Simulation {
         SimulatedFaults faults = new SimulatedFaults(this);
         faults.begin(FAULTS_UNTIL);
         runUntil(now + FAULTS_UNTIL);
-        calm = true;
+        calmDown();
         faults.end();
         runUntil(now + LONGEST_MESSAGE);
         long patience = now + PATIENCE;
@@ -131,14 +131,17 @@ final class Simulation {
     }
 
     private void runThisMillisecond() {
-        Deque<Runnable> actions = events.get(now);
+        int at = (int) elapsed();
+        Deque<Runnable> actions = at < events.size() ? events.get(at) : null;
         while (actions != null && !actions.isEmpty()) {
             actions.remove().run();
             if (broken != null) {
                 throw broken;
             }
         }
-        events.remove(now);
+        if (actions != null) {
+            events.set(at, null);
+        }
     }
 
     // ---- processes
@@ -191,7 +194,16 @@ final class Simulation {
     }
 
     void after(long delay, Runnable action) {
-        events.computeIfAbsent(now + delay, at -> new ArrayDeque<>(4)).add(action);
+        int at = (int) (elapsed() + delay);
+        while (events.size() <= at) {
+            events.add(null);
+        }
+        Deque<Runnable> actions = events.get(at);
+        if (actions == null) {
+            actions = new ArrayDeque<>(4);
+            events.set(at, actions);
+        }
+        actions.add(action);
     }
 
     long between(long low, long high) {
@@ -200,6 +212,11 @@ final class Simulation {
 
     boolean chance(int percent) {
         return random.nextInt(100) < percent;
+    }
+
+    /** Ends the random faults. */
+    void calmDown() {
+        calm = true;
     }
 
     /** Whether no more faults happen. */

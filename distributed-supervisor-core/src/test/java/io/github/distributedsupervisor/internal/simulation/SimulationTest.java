@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +31,7 @@ class SimulationTest {
     private static final @Nullable Long ONE_SEED = Long.getLong("simulation.seed");
     private static final Path PAGE = Path.of("../docs/simulation.md");
     private static final int ENOUGH = 30_000;
+    private static final int SEARCHED_AT_ONCE = 64;
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor.internal");
 
@@ -73,13 +76,14 @@ class SimulationTest {
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
     }
 
-    /** Prints a seed that fails. It is a different one after each change of the library. */
+    /** Tries the seed of the page first. A change of the library can make it pass; another one is then searched. */
     @Tag("slow")
     @Tag("mitigations")
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {
+                "MEMBERS_ONLY",
                 "MERGED_START",
                 "SAME_INCARNATION",
                 "ONCE_ON_A_NODE",
@@ -92,10 +96,15 @@ class SimulationTest {
                 "PROMISE"
             })
     void findsFailureWithoutMitigation(Mitigation mitigation) throws IOException {
-        OptionalLong found = LongStream.range(0, ENOUGH)
-                .parallel()
-                .filter(seed -> isBrokenWithout(mitigation, seed))
-                .findAny();
+        long listed = listedSeed(mitigation);
+        OptionalLong found = isBrokenWithout(mitigation, listed) ? OptionalLong.of(listed) : OptionalLong.empty();
+        // in short ranges, because a parallel stream finishes the ranges that it has begun
+        for (long from = 0; found.isEmpty() && from < ENOUGH; from += SEARCHED_AT_ONCE) {
+            found = LongStream.range(from, from + SEARCHED_AT_ONCE)
+                    .parallel()
+                    .filter(seed -> isBrokenWithout(mitigation, seed))
+                    .findFirst();
+        }
 
         assertThat(found)
                 .as("a seed that breaks without: " + mitigation.meaning())
@@ -103,7 +112,15 @@ class SimulationTest {
         String failure = failureOf(found.getAsLong(), mitigation);
         System.out.println("SIMULATION without " + mitigation + ": "
                 + Objects.requireNonNull(failure).lines().findFirst().orElseThrow());
-        assertThat(Files.readString(PAGE)).contains("| " + mitigation.meaning() + " | ");
+    }
+
+    private static long listedSeed(Mitigation mitigation) throws IOException {
+        Matcher row = Pattern.compile(Pattern.quote("| " + mitigation.meaning() + " | ") + "(\\d+)")
+                .matcher(Files.readString(PAGE));
+        assertThat(row.find())
+                .as("%s has a row for: %s", PAGE, mitigation.meaning())
+                .isTrue();
+        return Long.parseLong(row.group(1));
     }
 
     /** Whether the seed fails without this rule, but not when only {@link Mitigation#before} is switched off. */

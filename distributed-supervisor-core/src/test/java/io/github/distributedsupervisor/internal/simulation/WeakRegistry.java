@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A registry that can change records without comparing their revisions. */
+/** A registry that can change records without comparing their revisions, or although the host is a member. */
 final class WeakRegistry extends Registry {
 
     private final Simulation simulation;
@@ -23,10 +23,12 @@ final class WeakRegistry extends Registry {
 
     @Override
     public CompletableFuture<Outcome> compareAndSet(
-            @Nullable ChildRecord expected, ChildRecord update, Set<String> present) {
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        Condition used =
+                simulation.uses(Mitigation.HOST_ALIVE) ? condition : new Condition(condition.present(), Set.of());
         return simulation.uses(Mitigation.COMPARE_AND_SET)
-                ? super.compareAndSet(expected, update, present)
+                ? super.compareAndSet(expected, update, used)
                 : readUntilAnswered(update.name())
-                        .thenComposeAsync(found -> super.compareAndSet(found, update, present), Runnable::run);
+                        .thenComposeAsync(found -> super.compareAndSet(found, update, used), Runnable::run);
     }
 }

@@ -97,7 +97,7 @@ class EventDispatcherTest {
     }
 
     private static void start(EventDispatcher events, String name) {
-        events.dispatch(name, listener -> listener.childStarted(new ChildId(name, 1), "any", StartReason.FIRST));
+        events.dispatch(name, 0, listener -> listener.childStarted(new ChildId(name, 1), "any", StartReason.FIRST));
     }
 
     @Test

@@ -1,11 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.analyzer.AbstractInjectionFailureAnalyzer;
@@ -19,11 +15,10 @@ final class NoSupervisorFailureAnalyzer extends AbstractInjectionFailureAnalyzer
 
     private static final String ENABLED = "distributed-supervisor.enabled";
 
-    private final @Nullable BeanFactory beanFactory;
     private final @Nullable Environment environment;
 
-    NoSupervisorFailureAnalyzer(@Nullable BeanFactory beanFactory, @Nullable Environment environment) {
-        this.beanFactory = beanFactory;
+    NoSupervisorFailureAnalyzer(@Nullable Environment environment) {
+
         this.environment = environment;
     }
 
@@ -41,14 +36,6 @@ final class NoSupervisorFailureAnalyzer extends AbstractInjectionFailureAnalyzer
                             + " ObjectProvider<DistributedSupervisor>.",
                     cause);
         }
-        List<String> members = beanFactory instanceof ListableBeanFactory beans
-                ? List.of(beans.getBeanNamesForType(HazelcastInstance.class, true, false))
-                : List.of();
-        return members.size() < 2
-                ? null
-                : new FailureAnalysis(
-                        who + "there are several HazelcastInstance beans: " + members + ".",
-                        "Mark the one that the supervisor is to use with @Primary.",
-                        cause);
+        return null;
     }
 }

@@ -4,10 +4,10 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.context.ApplicationEventPublisher;
@@ -18,7 +18,7 @@ import org.springframework.core.io.ResourceLoader;
 /** Configures the supervisor of the application on its Hazelcast member. */
 @AutoConfiguration(after = {SupervisorHazelcastAutoConfiguration.class, HazelcastAutoConfiguration.class})
 @ConditionalOnClass({DistributedSupervisor.class, HazelcastInstance.class})
-@ConditionalOnSingleCandidate(HazelcastInstance.class)
+@ConditionalOnBean(HazelcastInstance.class)
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(SupervisorProperties.class)
 class SupervisorAutoConfiguration {

@@ -69,9 +69,21 @@ class SupervisorFactory {
         return create(name, FurtherSupervisors.propertiesOf(name, environment));
     }
 
+    private HazelcastInstance onlyHazelcast() {
+        HazelcastInstance hazelcast =
+                beanFactory.getBeanProvider(HazelcastInstance.class).getIfUnique();
+        if (hazelcast == null) {
+            throw new InvalidSupervisorSetupException(
+                    "The supervisor needs one Hazelcast member, but there are several HazelcastInstance beans: "
+                            + List.of(beanFactory.getBeanNamesForType(HazelcastInstance.class)) + ".",
+                    "Mark the one that the supervisor is to use with @Primary.");
+        }
+        return hazelcast;
+    }
+
     private DistributedSupervisor create(String name, SupervisorProperties properties) {
         ChildStores stores = stores(); // first, so that a node whose database is down does not join the cluster
-        HazelcastInstance hazelcast = HazelcastMember.require(beanFactory.getBean(HazelcastInstance.class));
+        HazelcastInstance hazelcast = HazelcastMember.require(onlyHazelcast());
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast);
         try {
             configure(builder.name(name), properties);
@@ -147,7 +159,11 @@ class SupervisorFactory {
      * start.
      */
     void logStartedSupervisors() {
-        HazelcastInstance hazelcast = beanFactory.getBean(HazelcastInstance.class);
+        HazelcastInstance hazelcast =
+                beanFactory.getBeanProvider(HazelcastInstance.class).getIfUnique();
+        if (hazelcast == null) {
+            return; // the application has built its own supervisor on one of several members
+        }
         beanFactory.getBeansOfType(DistributedSupervisor.class).forEach((bean, supervisor) -> {
             List<SupervisorNode> nodes = supervisor.nodes();
             LOGGER.info(

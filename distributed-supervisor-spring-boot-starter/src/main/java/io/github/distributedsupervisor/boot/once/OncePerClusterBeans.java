@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -145,7 +144,7 @@ public final class OncePerClusterBeans {
                     bean + "." + method.getName(),
                     new Found(
                             origin,
-                            arguments -> new ScheduledJob(schedules, InstantSource.system()),
+                            arguments -> new ScheduledJob(schedules),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)));
         }
     }

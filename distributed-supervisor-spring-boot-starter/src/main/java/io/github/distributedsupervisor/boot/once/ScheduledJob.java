@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.SupervisedChild;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +31,9 @@ final class ScheduledJob implements Child {
     /** The schedules, by the names of their reminders. */
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
 
-    private final InstantSource clock;
     private @Nullable ChildContext context;
 
-    ScheduledJob(List<Schedule> schedules, InstantSource clock) {
+    ScheduledJob(List<Schedule> schedules) {
         for (Schedule schedule : schedules) {
             String name = schedule.text();
             for (int i = 2; this.schedules.containsKey(name); i++) {
@@ -43,7 +41,6 @@ final class ScheduledJob implements Child {
             }
             this.schedules.put(name, schedule);
         }
-        this.clock = clock;
     }
 
     @Override
@@ -58,7 +55,7 @@ final class ScheduledJob implements Child {
         planned.stream().filter(name -> !schedules.containsKey(name)).forEach(context()::cancelReminder);
         schedules.forEach((name, schedule) -> {
             if (!planned.contains(name)) {
-                plan(name, schedule, PastRun.none(clock.instant()));
+                plan(name, schedule, PastRun.none(context().now()));
             }
         });
     }

@@ -94,6 +94,7 @@ class SetupMistakesTest {
                 "--distributed-supervisor.enabled=false");
     }
 
+    /** No bean needs the supervisor here. Without one, each node would run the methods with {@code @OncePerCluster}. */
     @Test
     void severalHazelcastInstancesAreExplained(CapturedOutput output) {
         assertThatThrownBy(() -> start(TwoInstances.class).close()).isNotNull();
@@ -382,11 +383,6 @@ class SetupMistakesTest {
                     HazelcastInstance.class.getClassLoader(),
                     new Class<?>[] {HazelcastInstance.class},
                     (proxy, method, arguments) -> method.getName().equals("hashCode") ? 1 : null);
-        }
-
-        @Bean
-        ApplicationRunner runner(DistributedSupervisor supervisor) {
-            return arguments -> {};
         }
     }
 

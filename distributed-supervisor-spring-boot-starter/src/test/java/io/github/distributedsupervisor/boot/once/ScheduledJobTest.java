@@ -27,7 +27,7 @@ class ScheduledJobTest {
     private final List<Instant> runs = new ArrayList<>();
     private Runnable method = () -> {};
     private final ChildProbe<ScheduledJob> job =
-            ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly()), () -> MIDNIGHT));
+            ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly())));
 
     @Scheduled(cron = "0 0 * * * *")
     void hourly(Object annotated) {}
@@ -100,8 +100,8 @@ class ScheduledJobTest {
 
     @Test
     void equalSchedulesRunEachByItself() {
-        ChildProbe<ScheduledJob> twice = ChildProbe.of(
-                ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly(), hourly()), () -> MIDNIGHT));
+        ChildProbe<ScheduledJob> twice =
+                ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly(), hourly())));
         twice.start();
 
         twice.advance(Duration.ofHours(1));
