@@ -7,7 +7,6 @@ import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
-import com.hazelcast.core.IndeterminateOperationStateException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import java.util.Map;
@@ -16,15 +15,12 @@ import java.util.Map;
  * Recommended settings for the Hazelcast instance of a supervisor. The Spring Boot starter applies them to the
  * configurations it knows. Without Spring, apply them before you create the instance.
  *
- * <p>The settings also apply to the application's own maps. There, a change throws an {@link
- * IndeterminateOperationStateException} when a backup has not confirmed it within a second, for example while its
- * partition moves. The change may have been applied, so repeat it only if it may be applied twice.
+ * <p>The settings also apply to the application's own maps. There, a change waits for its backups for one second
+ * instead of five.
  */
 public final class RecommendedHazelcastSettings {
 
     private static final Map<String, String> PROPERTIES = Map.of(
-            // without this, a change is reported as successful although its backup is missing
-            "hazelcast.operation.fail.on.indeterminate.state", "true",
             // how long a change waits for a backup on a member that has died; the child waits too
             "hazelcast.operation.backup.timeout.millis", "1000",
             // the pause before a change of a record is tried again while its partition migrates

@@ -24,7 +24,7 @@ class RecommendedHazelcastSettingsTest {
         Config config = new Config().setProperty("hazelcast.invocation.retry.pause.millis", "7");
 
         assertThat(RecommendedHazelcastSettings.applyTo(config).getProperties())
-                .containsEntry("hazelcast.operation.fail.on.indeterminate.state", "true")
+                .doesNotContainKey("hazelcast.operation.fail.on.indeterminate.state")
                 .containsEntry("hazelcast.operation.backup.timeout.millis", "1000")
                 .containsEntry("hazelcast.invocation.retry.pause.millis", "7");
     }

@@ -276,7 +276,7 @@ public final class SupervisorAssembly {
 
     private static void checkFit(HazelcastInstance hazelcast) {
         refuseUnfit(hazelcast);
-        warnOfLostBackups(hazelcast);
+        warnOfFailingMerges(hazelcast);
         warnOfOpenDoors(hazelcast.getConfig());
         warnOfEndpoint(hazelcast);
     }
@@ -333,16 +333,12 @@ public final class SupervisorAssembly {
         }
     }
 
-    /**
-     * Warns when Hazelcast may report that a change has succeeded before it has a backup. This cannot be corrected
-     * here, because the instance already exists.
-     */
-    private static void warnOfLostBackups(HazelcastInstance hazelcast) {
+    private static void warnOfFailingMerges(HazelcastInstance hazelcast) {
         String value = hazelcast.getConfig().getProperty(FAIL_ON_INDETERMINATE);
-        if (!Boolean.parseBoolean(value == null ? System.getProperty(FAIL_ON_INDETERMINATE) : value)) {
+        if (Boolean.parseBoolean(value == null ? System.getProperty(FAIL_ON_INDETERMINATE) : value)) {
             LOG.warn(
-                    "{} is not true on Hazelcast instance '{}': the record of a child may be lost with its node;"
-                            + " use RecommendedHazelcastSettings.applyTo(config) before the instance is made",
+                    "{} is true on Hazelcast instance '{}'. One late backup then ends the merge after a network split, and"
+                            + " children of the smaller side can be lost. Remove the property; the supervisor does not need it",
                     FAIL_ON_INDETERMINATE,
                     hazelcast.getName());
         }

@@ -57,23 +57,36 @@ final class GridCalls {
     void read(String name, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
         attempt(
                 READ_MILLIS,
-                () -> map instanceof MapProxyImpl<?, ?> own ? get(own, name) : map.getAsync(name),
+                () -> map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, null) : map.getAsync(name),
                 handler);
     }
 
-    private static CompletionStage<?> get(MapProxyImpl<?, ?> own, String name) {
+    /**
+     * A change fails when a backup has not confirmed it. This is set for each operation, because the property that sets
+     * it for the whole member also lets the merge of a split cluster fail.
+     */
+    private static CompletionStage<?> invoke(
+            MapProxyImpl<?, ?> own, String name, @Nullable EntryProcessor<?, ?, ?> change) {
         NodeEngine engine = own.getNodeEngine();
         Data key = engine.getSerializationService().toData(name, own.getPartitionStrategy());
-        MapOperation read = own.getOperationProvider().createGetOperation(own.getName(), key);
-        read.setThreadId(ThreadUtil.getThreadId());
+        MapOperation operation = change == null
+                ? own.getOperationProvider().createGetOperation(own.getName(), key)
+                : own.getOperationProvider().createEntryOperation(own.getName(), key, change);
+        operation.setThreadId(ThreadUtil.getThreadId());
         return engine.getOperationService()
                 .createInvocationBuilder(
                         MapService.SERVICE_NAME,
-                        read,
+                        operation,
                         engine.getPartitionService().getPartitionId(key))
+                .setFailOnIndeterminateOperationState(true)
                 .setResultDeserialized(false)
                 .setAsync()
                 .invoke();
+    }
+
+    /** Runs a processor on an entry of any map, without a time limit. The result must be {@link #deserialized}. */
+    static <V> CompletionStage<?> submit(IMap<String, V> map, String name, EntryProcessor<String, V, ?> change) {
+        return map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, change) : map.submitToKey(name, change);
     }
 
     /** Runs a processor on a record. */
@@ -81,12 +94,7 @@ final class GridCalls {
             String name,
             EntryProcessor<String, RecordValue, R> change,
             BiConsumer<@Nullable R, @Nullable Throwable> handler) {
-        CompletableFuture<?> answer = attempt(
-                CHANGE_MILLIS,
-                () -> map instanceof MapProxyImpl<?, ?> own
-                        ? own.executeOnKeyInternal(name, change)
-                        : map.submitToKey(name, change),
-                handler);
+        CompletableFuture<?> answer = attempt(CHANGE_MILLIS, () -> submit(map, name, change), handler);
         changes.add(answer);
         answer.whenCompleteAsync((value, failure) -> changes.remove(answer), Runnable::run);
     }
@@ -104,7 +112,7 @@ final class GridCalls {
                     Throwable problem = failure;
                     if (failure == null) {
                         try {
-                            result = deserialized(value);
+                            result = deserialized(map, value);
                         } catch (RuntimeException e) {
                             problem = e;
                         }
@@ -150,7 +158,7 @@ final class GridCalls {
     }
 
     @SuppressWarnings("unchecked") // the caller knows the type of the answer
-    private <T> @Nullable T deserialized(@Nullable Object value) {
+    static <T> @Nullable T deserialized(IMap<?, ?> map, @Nullable Object value) {
         return map instanceof MapProxyImpl<?, ?> own ? own.getNodeEngine().toObject(value) : (T) value;
     }
 

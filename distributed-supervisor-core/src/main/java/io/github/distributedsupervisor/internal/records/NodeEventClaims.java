@@ -79,12 +79,13 @@ public final class NodeEventClaims {
     }
 
     private void claim(String event, ClaimNodeEvent claim, CompletableFuture<Boolean> result) {
-        GridCalls.<String>start(() -> map.submitToKey(event, claim))
+        GridCalls.<Object>start(() -> GridCalls.submit(map, event, claim))
+                .thenApplyAsync(token -> claim.token().equals(GridCalls.deserialized(map, token)), Runnable::run)
                 .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
-                        (token, failure) -> {
+                        (won, failure) -> {
                             if (failure == null) {
-                                result.complete(claim.token().equals(token));
+                                result.complete(won);
                             } else {
                                 repeat(event, claim, result, failure);
                             }

@@ -2,9 +2,17 @@ package io.github.distributedsupervisor.internal.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.IMap;
+import com.hazelcast.partition.Partition;
+import com.hazelcast.spi.impl.PartitionSpecificRunnable;
+import io.github.distributedsupervisor.TestCluster;
 import java.lang.reflect.Proxy;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -60,7 +68,43 @@ class GridRecordsTest {
         }
     }
 
-    /** Ignores timeouts, so that only the loss of a member can repeat a change. */
+    @Test
+    void changeWithLateBackupIsNotBackedUp() throws Exception {
+        String cluster = "late-" + UUID.randomUUID();
+        HazelcastInstance first = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
+        HazelcastInstance second = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
+        ScheduledExecutorService scheduler = new NoTimeouts();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try {
+            ChildRecord record = Records.created(1);
+            Partition partition = first.getPartitionService().getPartition(record.name());
+            await().until(() ->
+                    partition.getOwner() != null && first.getPartitionService().isClusterSafe());
+            HazelcastInstance backup = partition.getOwner().localMember() ? second : first;
+            GridRecords records = new GridRecords(first.getMap("records"), Runnable::run, scheduler, () -> false);
+            Util.getNodeEngine(backup).getOperationService().execute(new Block(partition.getPartitionId(), end));
+
+            Outcome outcome =
+                    records.change(null, record, Registry.Condition.NONE).get(30, TimeUnit.SECONDS);
+
+            assertThat(outcome.applied()).isTrue();
+            assertThat(outcome.backedUp()).isFalse();
+        } finally {
+            end.complete(null);
+            scheduler.shutdownNow();
+            second.getLifecycleService().terminate();
+            first.getLifecycleService().terminate();
+        }
+    }
+
+    private record Block(int getPartitionId, CompletableFuture<Void> end) implements PartitionSpecificRunnable {
+        @Override
+        public void run() {
+            end.join();
+        }
+    }
+
+    /** Ignores timeouts, so that only Hazelcast or the loss of a member can end an attempt. */
     private static final class NoTimeouts extends ScheduledThreadPoolExecutor {
         NoTimeouts() {
             super(1);

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** After a split without a quorum, the larger side wins, and children that one side removed stay removed. */
@@ -13,6 +16,8 @@ class MergeIT {
     private static final long SPLIT_MILLIS = Long.getLong("faults.split", 30_000);
     private static final int SMALL = 0;
     private static final int LARGE = 4;
+    private static final List<String> STARTED_BY_SMALL = names("small-");
+    private static final List<String> REMOVED_BY_SMALL = names("w-");
 
     @Test
     void largerSideWinsAndRemovedChildrenStayRemoved() throws Exception {
@@ -34,18 +39,33 @@ class MergeIT {
         }
     }
 
-    /** Checks two names, because the number of children on the larger side is the same before and after the merge. */
+    /** Checks names, because the number of children on the larger side is the same before and after the merge. */
     private static void awaitMerge(FaultCluster cluster) {
+        NodeProcess large = cluster.node(LARGE);
         await().atMost(Scenario.WHOLE_AGAIN)
                 .pollInterval(Duration.ofMillis(200))
-                .until(() -> cluster.node(LARGE).ask("where small-0").get("exists") == 1
-                        && cluster.node(LARGE).ask("where w-2").get("exists") == 0);
+                .untilAsserted(() -> {
+                    assertThat(large.ask("status")).containsEntry("nodes", (long) cluster.size());
+                    assertThat(existing(large, STARTED_BY_SMALL)).containsOnlyKeys(STARTED_BY_SMALL);
+                    assertThat(existing(large, REMOVED_BY_SMALL)).isEmpty();
+                });
+    }
+
+    private static Map<String, Map<String, Long>> existing(NodeProcess node, List<String> names) throws Exception {
+        Map<String, Map<String, Long>> found = new TreeMap<>();
+        for (String name : names) {
+            found.put(name, node.ask("where " + name));
+        }
+        found.values().removeIf(where -> where.get("exists") == 0);
+        return found;
+    }
+
+    private static List<String> names(String prefix) {
+        return IntStream.range(100, 200).mapToObj(i -> prefix + i).toList();
     }
 
     private static void judge(FaultCluster cluster, boolean whole, Duration healed) throws Exception {
         Map<String, Long> removedByLarge = cluster.node(SMALL).ask("where w-1");
-        Map<String, Long> removedBySmall = cluster.node(SMALL).ask("where w-2");
-        Map<String, Long> onSmall = cluster.node(LARGE).ask("where small-0");
         Map<String, Long> onLarge = cluster.node(SMALL).ask("where large-0");
         long both = countOf(cluster, "both-0");
         long changed = countOf(cluster, "w-3");
@@ -62,11 +82,11 @@ class MergeIT {
                 .isEqualTo(7);
         assertThat(changed).as("what the larger side counted of an old child").isEqualTo(5);
         assertThat(removedByLarge.get("exists")).isZero();
-        assertThat(removedBySmall.get("exists")).isZero();
-        assertThat(onSmall.get("exists")).isOne();
+        assertThat(existing(cluster.node(SMALL), REMOVED_BY_SMALL)).isEmpty();
+        assertThat(existing(cluster.node(LARGE), STARTED_BY_SMALL)).containsOnlyKeys(STARTED_BY_SMALL);
         assertThat(onLarge.get("exists")).isOne();
         assertThat(verdict.several()).isEmpty();
-        assertThat(verdict.lost()).isSubsetOf("w-1", "w-2");
+        assertThat(verdict.lost()).allMatch(name -> name.equals("w-1") || REMOVED_BY_SMALL.contains(name));
     }
 
     /** The count of a child, or -1 if there is no such child. */
@@ -83,8 +103,12 @@ class MergeIT {
         cluster.node(SMALL).ask("commit w-3 2");
         cluster.node(LARGE).ask("commit w-3 5");
         cluster.node(LARGE).ask("terminate w-1");
-        cluster.node(SMALL).ask("terminate w-2");
-        cluster.node(SMALL).ask("create small-0");
+        for (String name : REMOVED_BY_SMALL) {
+            assertThat(cluster.node(SMALL).ask("terminate " + name)).containsEntry("terminated", 1L);
+        }
+        for (String name : STARTED_BY_SMALL) {
+            cluster.node(SMALL).ask("create " + name);
+        }
         cluster.node(LARGE).ask("create large-0");
     }
 }
