@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,6 +47,8 @@ public final class ChildQueries {
     private static final char SEPARATOR = '/';
 
     private static final int MOST_NAMED = 1_000;
+    private static final long COMPARISON_BYTES = 32 << 20;
+    private static final long ENTRY_BYTES = 100;
 
     private final ChildHost host;
     private final ChildTypes types;
@@ -55,6 +58,7 @@ public final class ChildQueries {
     private final Supplier<PartitionReplicas> replicas;
     private final Threads threads;
     private final ProcessLoad load = new ProcessLoad();
+    private final AtomicLong waitingBytes = new AtomicLong();
 
     public ChildQueries(
             ChildHost host,
@@ -77,7 +81,18 @@ public final class ChildQueries {
      * Answers COMPARE with the differences between the children of this node and those that the coordinator expects.
      */
     void compare(NodeRequest request, Consumer<NodeReply> replyTo) {
-        answerOn(threads.audits(), () -> differences(request), replyTo);
+        long bytes = request.numbers().keySet().stream()
+                .mapToLong(name -> ENTRY_BYTES + name.length())
+                .sum();
+        Consumer<NodeReply> answered = reply -> {
+            waitingBytes.addAndGet(-bytes);
+            replyTo.accept(reply);
+        };
+        if (waitingBytes.getAndAdd(bytes) > COMPARISON_BYTES) {
+            answered.accept(NodeReply.RETRY);
+        } else {
+            answerOn(threads.audits(), () -> differences(request), answered);
+        }
     }
 
     private static void answerOn(Executor executor, Supplier<NodeReply> answer, Consumer<NodeReply> replyTo) {

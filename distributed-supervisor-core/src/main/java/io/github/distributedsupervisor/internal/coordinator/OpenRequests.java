@@ -49,6 +49,10 @@ public final class OpenRequests {
      * @param request handles the request; it gets the consumer of the answer
      */
     void run(Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> request) {
+        if (threads.controlHangs()) {
+            replyTo.accept(NodeReply.RETRY); // otherwise each repetition of a request would stay in the queue
+            return;
+        }
         Open asked = new Open(replyTo);
         open.add(asked);
         threads.control().execute(() -> {
