@@ -96,7 +96,8 @@ public interface ChildContext {
      * @param name replaces the reminder of that name
      * @param delay the time from now
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
-     * @throws IllegalStateException when this is not called on the child's own thread
+     * @throws IllegalStateException when this is not called on the child's own thread, or the child has 10,000 other
+     *     reminders
      */
     void remind(String name, Duration delay);
 
@@ -107,7 +108,8 @@ public interface ChildContext {
      * @param name replaces the reminder of that name
      * @param due the {@linkplain #now time of the cluster}, which becomes {@link Due#scheduledFor}
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
-     * @throws IllegalStateException when this is not called on the child's own thread
+     * @throws IllegalStateException when this is not called on the child's own thread, or the child has 10,000 other
+     *     reminders
      */
     void remind(String name, Instant due);
 

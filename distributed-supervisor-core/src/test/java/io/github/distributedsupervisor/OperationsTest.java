@@ -106,6 +106,7 @@ class OperationsTest {
 
     @Test
     void refusesInvalidQueries() {
+        assertThatIllegalArgumentException().isThrownBy(() -> counters().contains("x".repeat(1_001)));
         assertThatIllegalArgumentException().isThrownBy(() -> counters().limit(0));
         assertThatIllegalArgumentException().isThrownBy(() -> counters().limit(ChildQuery.LARGEST_LIMIT + 1));
         for (String after : List.of("counter-05", "!", "")) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.operations;
 
 import io.github.distributedsupervisor.ChildStatus;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,16 @@ public record ChildQuery(
     /** The first 50 of all children. */
     public static final ChildQuery ALL = new ChildQuery("", "", null, null, null, 50, null);
 
-    /** Checks the limit. */
+    private static final int LONGEST_TEXT = 1_000;
+
+    /** Checks the limit, and that no text to search for has more than 1,000 characters. */
     public ChildQuery {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(contains, "contains");
+        if (Stream.of(prefix, contains, type == null ? "" : type).anyMatch(text -> text.length() > LONGEST_TEXT)) {
+            throw new IllegalArgumentException(
+                    "prefix, contains and type must each have at most " + LONGEST_TEXT + " characters");
+        }
         if (limit < 1 || limit > LARGEST_LIMIT) {
             throw new IllegalArgumentException("limit must be 1 to " + LARGEST_LIMIT + ", but is " + limit);
         }

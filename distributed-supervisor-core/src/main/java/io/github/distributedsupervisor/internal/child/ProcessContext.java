@@ -18,6 +18,9 @@ import java.util.TreeMap;
 /** The {@link ChildContext} of a child process. */
 final class ProcessContext implements ChildContext {
 
+    /** Limits the size of a record, which contains all reminders of its child. */
+    private static final int MOST_REMINDERS = 10_000;
+
     private final ChildProcess process;
     private final ProcessServices services;
     private final ChildTimers timers;
@@ -75,6 +78,11 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public void remind(String name, Instant due) {
+        Map<String, Long> present = process.reminders();
+        if (present.size() >= MOST_REMINDERS && !present.containsKey(name)) {
+            throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
+                    + " reminders; cancel some, or spread them over several children");
+        }
         process.remind(Schedule.checkName(name), due.toEpochMilli());
     }
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Child;
@@ -36,6 +37,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +85,29 @@ class ChildProcessTest {
         child.gate.countDown();
         threads.shutdownNow();
         scheduler.shutdownNow();
+    }
+
+    @Test
+    void tooManyRemindersAreRefusedButReplacingWorks() {
+        CompletableFuture<Throwable> refused = new CompletableFuture<>();
+        Child reminding = new Child() {
+            @Override
+            public void onStart(ChildContext context) {
+                context.remind("1", SOON);
+                refused.complete(catchThrowable(() -> context.remind("one-more", SOON)));
+            }
+        };
+        ProcessOwner full = new QuietOwner() {
+            @Override
+            public Map<String, Long> reminders(RunningChild running) {
+                return LongStream.range(0, 10_000).boxed().collect(Collectors.toMap(String::valueOf, due -> due));
+            }
+        };
+        ProcessServices services = QuietOwner.services(threads, scheduler, error -> {}, permit);
+
+        new ChildProcess("room", 7, new Mailbox(1), services, QuietOwner.maker(reminding)).start(null, SHUTDOWN, full);
+
+        assertThat(refused).succeedsWithin(SOON).asString().contains("'room' already has 10000 reminders");
     }
 
     /** Records the scheduled tasks, so that a test can run them early. */
