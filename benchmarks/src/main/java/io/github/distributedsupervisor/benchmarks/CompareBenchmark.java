@@ -5,9 +5,13 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.spi.impl.operationservice.OperationService;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +22,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Compares this library with raw Hazelcast operations and Pekko Cluster Sharding. Two JVMs of one machine send messages
@@ -27,7 +34,11 @@ import java.util.function.LongFunction;
 public final class CompareBenchmark {
 
     private static final long LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
-    private static final int STARTS = 5_000;
+    private static final int STARTS = 4_000;
+    private static final int FEW_ROUNDS = 5;
+    private static final long IDLE_SECONDS = 30;
+    private static final String HEAP = "heap bytes per object";
+    private static final String IDLE = "idle, percent of a core";
     private static final String PEKKO = ", Pekko";
     private static final String FAILOVER = "failover, seconds";
 
@@ -92,9 +103,12 @@ public final class CompareBenchmark {
         for (int i = 0; i < rounds; i++) {
             calls(raw, supervisor, pekko);
         }
-        for (int i = 0; i < Math.max(3, rounds / 5); i++) {
-            starts("starts/s", supervisor, i);
-            starts("starts/s" + PEKKO, pekko, i);
+        for (int i = 0; i < FEW_ROUNDS; i++) {
+            starts("", supervisor, i);
+            starts(PEKKO, pekko, i);
+        }
+        for (int i = 0; i < rounds / FEW_ROUNDS; i++) {
+            idle();
         }
     }
 
@@ -109,6 +123,9 @@ public final class CompareBenchmark {
         ratio("local_calls_to_pekko", "local calls/s", "local calls/s, Pekko");
         ratio("local_p50_to_pekko", "local p50 ns", "local p50 ns, Pekko");
         ratio("starts_to_pekko", "starts/s", "starts/s, Pekko");
+        ratio("heap_to_pekko", HEAP, HEAP + PEKKO);
+        ratio("idle_to_pekko", IDLE, IDLE + PEKKO);
+        ratio("failover_to_pekko", FAILOVER, FAILOVER + PEKKO);
     }
 
     private String picture() {
@@ -147,31 +164,61 @@ public final class CompareBenchmark {
         add(where + " p99 ns" + who, nanos.get(nanos.size() * 99 / 100));
     }
 
-    private void starts(String name, Contestant contestant, int round) throws Exception {
+    private void starts(String who, Contestant contestant, int round) throws Exception {
+        long heap = Rounds.heap();
         long begin = System.nanoTime();
-        contestant.start(round, STARTS);
-        add(name, STARTS * 1e9 / (System.nanoTime() - begin));
+        contestant.start(names(round * STARTS, STARTS));
+        add("starts/s" + who, STARTS * 1e9 / (System.nanoTime() - begin));
+        add(HEAP + who, (double) (Rounds.heap() - heap) / STARTS);
     }
 
-    /** Calls the objects of the killed process until each has answered. */
+    private static List<String> names(int first, int count) {
+        return IntStream.range(first, first + count)
+                .mapToObj(i -> "object-" + i)
+                .toList();
+    }
+
+    /** Both libraries are in this process, so their threads are told apart by name. Hazelcast counts as ours. */
+    private void idle() throws InterruptedException {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        Map<Long, Long> before = new HashMap<>();
+        for (long id : threads.getAllThreadIds()) {
+            before.put(id, threads.getThreadCpuTime(id));
+        }
+        TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+        ToDoubleFunction<String> percent = names -> Stream.of(threads.dumpAllThreads(false, false, 0))
+                        .filter(thread -> thread.getThreadName().matches(names))
+                        .mapToLong(ThreadInfo::getThreadId)
+                        .map(id -> Math.max(0, threads.getThreadCpuTime(id) - before.getOrDefault(id, 0L)))
+                        .sum()
+                * 100.0
+                / TimeUnit.SECONDS.toNanos(IDLE_SECONDS);
+        add(IDLE, percent.applyAsDouble("(supervisor|hz).*"));
+        add(IDLE + ", Hazelcast", percent.applyAsDouble("hz.*"));
+        add(IDLE + PEKKO, percent.applyAsDouble("benchmark-.*"));
+    }
+
+    /** Calls all started objects until each has answered. Half of them were in the killed process. */
     private static CompletableFuture<Double> secondsUntilAnswered(Contestant contestant) {
         long begin = System.nanoTime();
-        CompletableFuture<Double> result = new CompletableFuture<>();
-        Thread caller = new Thread(() -> {
-            for (int i = 0; i < Contestant.OBJECTS; i++) {
-                while (!answers(contestant, i)) {
-                    // the message may have been lost with the process
-                }
-            }
-            result.complete((System.nanoTime() - begin) / 1e9);
-        });
-        caller.start();
-        return result;
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    for (int first = 0; first < FEW_ROUNDS * STARTS; first += Rounds.IN_FLIGHT) {
+                        while (!answer(contestant, names(first, Rounds.IN_FLIGHT))) {
+                            // a message may have been lost with the process
+                        }
+                    }
+                    return (System.nanoTime() - begin) / 1e9;
+                },
+                task -> new Thread(task).start());
     }
 
-    private static boolean answers(Contestant contestant, int number) {
+    private static boolean answer(Contestant contestant, List<String> names) {
+        CompletableFuture<?>[] calls = names.stream()
+                .map(name -> contestant.call(name).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new);
         try {
-            contestant.call(true, number).toCompletableFuture().get(200, TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(calls).get(1, TimeUnit.SECONDS);
             return true;
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             return false;

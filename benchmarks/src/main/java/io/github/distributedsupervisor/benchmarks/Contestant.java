@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** A library that {@link CompareBenchmark} measures, on two processes. */
@@ -16,6 +17,9 @@ interface Contestant {
      */
     CompletionStage<?> call(boolean remote, long number);
 
-    /** Starts this number of new objects. Each call must have another {@code round}. */
-    void start(int round, int count) throws Exception;
+    /** Sends a {@link Quote} to the object with this name. */
+    CompletionStage<?> call(String name);
+
+    /** Starts new objects. */
+    void start(List<String> names) throws Exception;
 }

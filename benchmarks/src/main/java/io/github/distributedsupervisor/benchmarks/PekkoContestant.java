@@ -90,7 +90,12 @@ final class PekkoContestant implements Contestant {
     }
 
     @Override
-    public void start(int round, int count) throws InterruptedException {
-        Rounds.all(count, i -> ask("round-" + round + "-" + i, i));
+    public CompletionStage<?> call(String name) {
+        return ask(name, 0);
+    }
+
+    @Override
+    public void start(List<String> names) throws InterruptedException {
+        Rounds.all(names.size(), i -> ask(names.get((int) i), i));
     }
 }

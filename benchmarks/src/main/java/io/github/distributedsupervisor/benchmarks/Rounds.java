@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Measurements that several benchmarks use. */
 final class Rounds {
 
-    private static final int IN_FLIGHT = 500;
+    static final int IN_FLIGHT = 500;
     private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(700);
 
     private Rounds() {}
@@ -52,5 +53,18 @@ final class Rounds {
 
     static double median(List<Double> values) {
         return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
+    }
+
+    /** The bytes that this process uses. The least of several values, because a sweep holds records for a moment. */
+    static long heap() throws InterruptedException {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 3; i++) {
+            Thread.sleep(1_500);
+            System.gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
     }
 }

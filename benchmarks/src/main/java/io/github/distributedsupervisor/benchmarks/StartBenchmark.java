@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class StartBenchmark {
             Thread.sleep(2_000); // until partitions have moved
             double idleBefore = idlePercent(others.get(0));
             start(supervisor, "warm", BATCH);
-            long heapBefore = heap();
+            long heapBefore = Rounds.heap();
             List<Double> rates = new ArrayList<>();
             Duration cpuBefore = cpu(others);
             int children = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50_000;
@@ -55,7 +54,7 @@ public final class StartBenchmark {
                 rates.add(start(supervisor, "child-" + done, BATCH));
             }
             long cpuMicros = cpu(others).minus(cpuBefore).toMillis() * 1_000 / (rates.size() * (long) BATCH);
-            long heapPerChild = (heap() - heapBefore) / (rates.size() * (long) BATCH);
+            long heapPerChild = (Rounds.heap() - heapBefore) / (rates.size() * (long) BATCH);
             double callsPerSecond = callAll(supervisor, children);
             double idleAfter = idlePercent(others.get(0));
             double seconds = failover(supervisor, others.get(1), children + BATCH);
@@ -96,19 +95,6 @@ public final class StartBenchmark {
         long begin = System.nanoTime();
         Rounds.all(children, i -> supervisor.callAsync("child-" + i / BATCH * BATCH + "-" + i % BATCH, i));
         return children * 1e9 / (System.nanoTime() - begin);
-    }
-
-    /** The bytes that this process uses. The least of several values, because a sweep holds records for a moment. */
-    private static long heap() throws InterruptedException {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 3; i++) {
-            Thread.sleep(1_500);
-            System.gc();
-            least = Math.min(
-                    least,
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return least;
     }
 
     /** The processor time that this process and the others have used so far. */

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 
 /** Children of this library. */
 final class SupervisorContestant implements Contestant {
@@ -44,13 +43,19 @@ final class SupervisorContestant implements Contestant {
     }
 
     @Override
-    public void start(int round, int count) {
-        boolean failed = supervisor
-                .startChildren(IntStream.range(0, count)
-                        .mapToObj(i -> ChildSpec.of(EchoChild.class).name("round-" + round + "-" + i))
-                        .toList())
-                .stream()
-                .anyMatch(result -> result.failure() != null);
+    public CompletionStage<?> call(String name) {
+        return supervisor.callAsync(name, Quote.any(0));
+    }
+
+    @Override
+    public void start(List<String> names) {
+        boolean failed =
+                supervisor
+                        .startChildren(names.stream()
+                                .map(name -> ChildSpec.of(EchoChild.class).name(name))
+                                .toList())
+                        .stream()
+                        .anyMatch(result -> result.failure() != null);
         if (failed) {
             throw new IllegalStateException("not all children started");
         }
