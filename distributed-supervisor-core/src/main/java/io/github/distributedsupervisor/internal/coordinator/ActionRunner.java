@@ -8,6 +8,8 @@ import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
+import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.Departure;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,9 +53,11 @@ public final class ActionRunner {
     private final QuorumGuard guard;
     private final long answerMillis;
     private final Threads threads;
+    private final WaitingMoves waiting;
     private final Set<String> moving = ConcurrentHashMap.newKeySet();
     private final Set<String> claiming = ConcurrentHashMap.newKeySet();
     private final Set<String> expected = ConcurrentHashMap.newKeySet();
+    private volatile int mostMoves;
     private volatile Runnable wake = () -> {};
 
     public ActionRunner(
@@ -78,6 +83,7 @@ public final class ActionRunner {
         this.guard = guard;
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.threads = requests.threads();
+        this.waiting = new WaitingMoves(registry::read, threads);
     }
 
     public void wakes(Runnable newWake) {
@@ -134,11 +140,16 @@ public final class ActionRunner {
         }
     }
 
-    void run(List<Action> actions, ClusterView view) {
+    void run(List<Action> actions, ReconcileInput input) {
+        ClusterView view = input.view();
         if (threads.controlHangs()) {
             giveUpWhatHasNotBegun(actions);
             return;
         }
+        List<String> names = Reconciler.waitingToMove(input, actions);
+        ReconcileInput.Limits limits = input.limits();
+        mostMoves = limits.maxConcurrentMoves();
+        threads.control().execute(() -> waiting.replace(names, record -> decideAgain(record, limits)));
         List<Action.Assign> orphans = new ArrayList<>();
         for (Action action : actions) {
             if (action instanceof Action.Assign assign && assign.hostDied()) {
@@ -150,6 +161,13 @@ public final class ActionRunner {
         if (!orphans.isEmpty() || !guard.isClear(view.members())) {
             askThenAssign(orphans, view);
         }
+    }
+
+    private List<Action> decideAgain(ChildRecord record, ReconcileInput.Limits limits) {
+        if (!guard.holds() || moving.contains(record.name())) {
+            return List.of();
+        }
+        return Reconciler.decide(ReconcileInput.about(record, directory.view(), host.time.epochMillis(), limits));
     }
 
     private void giveUpWhatHasNotBegun(List<Action> actions) {
@@ -306,18 +324,33 @@ public final class ActionRunner {
             return;
         }
         Consumer<NodeReply> done = reply -> {
-            moving.remove(record.name());
             if (reply.status() == NodeReply.Status.RETRY) {
+                moving.remove(record.name());
                 later(500, wake);
-            } else if (moving.isEmpty()) {
-                wake.run(); // more children may wait to move, because only a few move at a time
+            } else {
+                waiting.after(record.name(), next -> moveEnded(record.name(), next));
             }
         };
+        CoordinatedRecords.goOn(() -> release(request, done), done);
+    }
+
+    private void release(Action.RequestRelease request, Consumer<NodeReply> done) {
+        ChildRecord record = request.record();
         if (request.host().equals(directory.self())) {
             departure.release(record.name(), record.incarnation(), request.target(), leaving(), done);
         } else {
-            NodeRequest release = NodeRequest.release(record.name(), record.incarnation(), request.target());
-            requests.ask(request.host(), release, done);
+            requests.ask(
+                    request.host(), NodeRequest.release(record.name(), record.incarnation(), request.target()), done);
+        }
+    }
+
+    private void moveEnded(String name, Action.@Nullable RequestRelease next) {
+        if (next != null && moving.size() <= mostMoves) {
+            requestRelease(next); // must be first: a pass must not see a free place in between
+        }
+        moving.remove(name);
+        if (moving.isEmpty() || (next == null && waiting.any())) {
+            wake.run(); // more children may wait to move, because only a few move at a time
         }
     }
 

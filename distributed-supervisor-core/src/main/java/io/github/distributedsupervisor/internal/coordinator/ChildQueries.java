@@ -84,15 +84,18 @@ public final class ChildQueries {
         long bytes = request.numbers().keySet().stream()
                 .mapToLong(name -> ENTRY_BYTES + name.length())
                 .sum();
-        Consumer<NodeReply> answered = reply -> {
-            waitingBytes.addAndGet(-bytes);
-            replyTo.accept(reply);
-        };
-        if (waitingBytes.getAndAdd(bytes) > COMPARISON_BYTES) {
-            answered.accept(NodeReply.RETRY);
-        } else {
-            answerOn(threads.audits(), () -> differences(request), answered);
+        if (waitingBytes.get() > COMPARISON_BYTES) {
+            replyTo.accept(NodeReply.RETRY);
+            return;
         }
+        Executor counting = task -> {
+            threads.audits().execute(() -> {
+                waitingBytes.addAndGet(-bytes);
+                task.run();
+            });
+            waitingBytes.addAndGet(bytes); // must be last: the task may be refused
+        };
+        answerOn(counting, () -> differences(request), replyTo);
     }
 
     private static void answerOn(Executor executor, Supplier<NodeReply> answer, Consumer<NodeReply> replyTo) {

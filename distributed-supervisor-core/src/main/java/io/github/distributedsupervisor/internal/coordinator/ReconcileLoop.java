@@ -338,7 +338,7 @@ public final class ReconcileLoop {
         if (alone > 0) {
             later(alone);
         }
-        runner.run(actions, input.view());
+        runner.run(actions, input);
         boolean waitsForStability =
                 input.view().stableMillis() < settings.stableAfter().toMillis();
         // overdue claims need no early pass: this pass has handled them, or they wait for a node that is missing

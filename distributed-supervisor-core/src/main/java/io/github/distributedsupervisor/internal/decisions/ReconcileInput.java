@@ -29,6 +29,12 @@ public record ReconcileInput(
         Limits limits,
         PoisonSuspects suspects) {
 
+    /** The input for a decision about a single record, as if no child were moving. */
+    public static ReconcileInput about(ChildRecord record, ClusterView view, long now, Limits limits) {
+        return new ReconcileInput(
+                view, List.of(record), List.of(), List.of(), Set.of(), Set.of(), now, limits, PoisonSuspects.NONE);
+    }
+
     /** How many children are being handed off or started. */
     public int arriving() {
         return (int) coordinated.stream()

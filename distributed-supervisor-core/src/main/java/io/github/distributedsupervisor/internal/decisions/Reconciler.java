@@ -5,9 +5,11 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,33 @@ public final class Reconciler {
                     case RUNNING, RESTARTING -> input.view().alive(record.host()) && hasStayed(input, record);
                     case QUARANTINED, REMOVED -> true;
                 });
+    }
+
+    /**
+     * The children that {@link #decide} did not move only because too many are moving. Empty with other placements than
+     * the default, because these may depend on the numbers of children, which each move changes.
+     *
+     * @param decided the result of {@link #decide}
+     */
+    public static List<String> waitingToMove(ReconcileInput input, List<Action> decided) {
+        Set<String> moving = new HashSet<>(input.moving());
+        decided.stream().filter(Action.RequestRelease.class::isInstance).forEach(action -> moving.add(action.name()));
+        if (moving.isEmpty()
+                || input.limits().oneMoveAtATime()
+                || input.view().strategy() != PartitionOwnerPlacement.INSTANCE) {
+            return List.of();
+        }
+        Placer placer = new Placer(input.view());
+        return input.coordinated().stream()
+                .filter(record -> {
+                    String host = record.host();
+                    return host != null
+                            && !moving.contains(record.name())
+                            && input.view().alive(host)
+                            && decideAboutHosted(input, record, host, 0, placer) != null;
+                })
+                .map(ChildRecord::name)
+                .toList();
     }
 
     private static void decideAsHost(ReconcileInput input, List<Action> actions) {

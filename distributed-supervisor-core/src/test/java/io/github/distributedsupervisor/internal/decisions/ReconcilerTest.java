@@ -348,6 +348,20 @@ class ReconcilerTest {
     }
 
     @Test
+    void childrenBeyondLimitWaitWhileClusterIsStable() {
+        for (int i = 0; i < 4; i++) {
+            coordinated.add(named("room-" + i, Phase.RUNNING, "b"));
+        }
+        coordinated.add(named("in-place", Phase.RUNNING, "a"));
+        moving.add("room-0");
+
+        assertThat(Reconciler.waitingToMove(input(NOW), decide())).containsExactly("room-2", "room-3");
+
+        stableMillis = 0;
+        assertThat(Reconciler.waitingToMove(input(NOW), decide())).isEmpty();
+    }
+
+    @Test
     void countsReleasedChildrenAsMoving() {
         coordinated.add(named("room-0", Phase.RELEASED, null));
         coordinated.add(named("room-1", Phase.RUNNING, "b"));
