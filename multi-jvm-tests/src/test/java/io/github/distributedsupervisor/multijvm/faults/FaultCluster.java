@@ -201,9 +201,11 @@ final class FaultCluster implements AutoCloseable {
 
     /** Waits until all records have their backups. Before that, two nodes that are cut off can have the only copies. */
     private void awaitBackups() {
-        await().atMost(PATIENCE)
-                .pollInterval(POLL)
-                .until(() -> node(0).ask("safe").get("safe") == 1);
+        await().atMost(PATIENCE).pollInterval(POLL).until(() -> isSafe(node(0)));
+    }
+
+    private static boolean isSafe(NodeProcess node) throws Exception {
+        return node.ask("safe").get("safe") == 1;
     }
 
     /** Makes each node call children. */
@@ -226,7 +228,7 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    /** Waits at most 90 s until no child has moved for 4 s, because a child that moves would count as lost. */
+    /** Waits at most 90 s until no partition and no child has moved for 4 s. Children follow their partitions later. */
     void awaitCalm() throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         List<Long> last = List.of();
@@ -236,7 +238,7 @@ final class FaultCluster implements AutoCloseable {
             for (NodeProcess node : awake()) {
                 counts.add(node.ask("status").get("local"));
             }
-            if (!counts.equals(last)) {
+            if (!counts.equals(last) || !isSafe(awake().get(0))) {
                 last = counts;
                 since = System.nanoTime();
             }

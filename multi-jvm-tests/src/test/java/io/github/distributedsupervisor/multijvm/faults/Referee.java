@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.test.WitnessLog;
 import io.github.distributedsupervisor.test.WitnessLog.Event;
 import java.io.BufferedReader;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +106,8 @@ final class Referee {
         private int nextPause;
         private boolean started;
         private boolean stopped;
+        private boolean handedOff;
+        private String lastLine = "";
 
         private Life(Instance instance, long start) {
             this.instance = instance;
@@ -164,6 +168,8 @@ final class Referee {
             doubleStarts.add(words[1] + ": incarnation " + words[2] + " started twice on " + process);
         }
         String last = words[words.length - 1];
+        life.handedOff |= event == Event.STOP && last.equals(StopReason.HANDOFF.name());
+        life.lastLine = line;
         add(life, new Line(nanos, event, nanosIn(last, "began=", nanos), nanosIn(last, "due=", nanos)));
     }
 
@@ -267,23 +273,48 @@ final class Referee {
                 .toList();
     }
 
-    /** The expected names without an instance that still runs after this time. */
+    /**
+     * The expected names without an instance that still runs after this time. A child that was handed off later is not
+     * lost: the log of its new node may have been read before the child started there.
+     */
     List<String> lost(long nanos, Collection<String> expected) {
         return expected.stream()
-                .filter(name -> alive(name, nanos) == 0)
+                .filter(name -> !runsOrMoves(after(nanos, name)))
                 .sorted()
                 .toList();
     }
 
-    /** The names with several instances that still run after this time. */
-    List<String> several(long nanos) {
-        return lives.keySet().stream().filter(name -> alive(name, nanos) > 1).toList();
+    private static boolean runsOrMoves(List<Life> byStart) {
+        return byStart.stream().anyMatch(life -> !life.stopped)
+                || (!byStart.isEmpty() && byStart.get(byStart.size() - 1).handedOff);
     }
 
-    private long alive(String name, long nanos) {
-        return lives.getOrDefault(name, Map.of()).values().stream()
-                .filter(life -> life.latest().to > nanos && !life.stopped)
-                .count();
+    /**
+     * The names with several instances that run together after this time. An instance without a stop proves nothing by
+     * itself: its log may have been read before the child moved.
+     */
+    List<String> several(long nanos) {
+        return lives.keySet().stream()
+                .filter(name -> runTogether(after(nanos, name)))
+                .toList();
+    }
+
+    private List<Life> after(long nanos, String name) {
+        return byStart(lives.getOrDefault(name, Map.of())).stream()
+                .filter(life -> life.latest().to > nanos)
+                .toList();
+    }
+
+    private static boolean runTogether(List<Life> byStart) {
+        return IntStream.range(1, byStart.size())
+                .anyMatch(i -> byStart.get(i).start < byStart.get(i - 1).latest().to);
+    }
+
+    /** The last line of each instance of a name. */
+    List<String> lastLines(String name) {
+        return byStart(lives.getOrDefault(name, Map.of())).stream()
+                .map(life -> life.instance.process() + ": " + life.lastLine)
+                .toList();
     }
 
     /** Instances that logged no stop, and nothing else in the last three seconds of their process. */

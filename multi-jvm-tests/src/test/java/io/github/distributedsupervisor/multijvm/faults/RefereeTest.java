@@ -104,6 +104,23 @@ class RefereeTest {
     }
 
     @Test
+    void handOffAfterTheEndIsNoLoss() {
+        live("p2", "moving", 1, 0, 880, Event.TICK);
+        write("p2", 900, "moving", 1, Event.STOP, " HANDOFF");
+        live("p2", "fenced", 1, 0, 880, Event.TICK);
+        write("p2", 900, "fenced", 1, Event.STOP, " FENCED");
+        assertThat(referee.lost(500 * MILLI, List.of("fenced", "moving"))).containsExactly("fenced");
+        assertThat(referee.lost(950 * MILLI, List.of("moving"))).containsExactly("moving");
+    }
+
+    @Test
+    void moveBetweenTwoReadsIsNoDuplicate() {
+        live("p2", "a", 1, 0, 700, Event.TICK);
+        live("p3", "a", 2, 800, 900, Event.TICK);
+        assertThat(referee.several(500 * MILLI)).isEmpty();
+    }
+
+    @Test
     void silentReplacedInstanceIsNoOverlap() {
         replacedDuringThePause("a");
         write("p1", 31_900, "a", 1, Event.STOP, " SUPERSEDED");

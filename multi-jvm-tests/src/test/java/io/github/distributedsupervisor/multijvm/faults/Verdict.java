@@ -11,9 +11,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
-/** The result of a scenario. It is printed as one line, and written into a file with the problems found. */
+/**
+ * The result of a scenario. It is printed as one line, and written into a file with the problems found.
+ *
+ * @param example the last lines of a child that is lost or has several instances; empty when there is none
+ */
 record Verdict(
         List<Overlap> overlaps,
         List<Gap> gaps,
@@ -21,7 +26,8 @@ record Verdict(
         List<String> several,
         List<String> regressions,
         int handledByReplaced,
-        Map<String, Long> calls) {
+        Map<String, Long> calls,
+        String example) {
 
     private static final int LISTED = 50;
 
@@ -40,14 +46,21 @@ record Verdict(
         long end = System.nanoTime();
         Thread.sleep(1_500);
         Referee referee = cluster.referee();
+        List<String> lost = referee.lost(end, cluster.names());
+        List<String> several = referee.several(end);
+        String example = Stream.concat(lost.stream(), several.stream())
+                .findFirst()
+                .map(name -> "at " + end + ", for example " + referee.lastLines(name))
+                .orElse("");
         Verdict verdict = new Verdict(
                 referee.overlaps(),
                 referee.gaps().stream().filter(counted).toList(),
-                referee.lost(end, cluster.names()),
-                referee.several(end),
+                lost,
+                several,
                 referee.regressions(),
                 referee.handledByReplaced(),
-                cluster.tally().calls());
+                cluster.tally().calls(),
+                example);
         String scenario = cluster.scenario();
         verdict.keep(
                 scenario,
@@ -60,8 +73,8 @@ record Verdict(
     /** No child was lost, none ran twice at the same time, and each new instance had a greater incarnation. */
     void assertOneInstanceOfEach() {
         assertThat(overlaps).isEmpty();
-        assertThat(lost).isEmpty();
-        assertThat(several).isEmpty();
+        assertThat(lost).as("lost %s", example).isEmpty();
+        assertThat(several).as("several instances %s", example).isEmpty();
         assertThat(regressions).isEmpty();
     }
 
