@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.child.PlainCodec;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,6 +92,27 @@ class RepeatedRequestsTest {
 
         assertThat(supervisor.whereis(name)).isPresent();
         assertThat(supervisor.<Long>call(name, "count")).isZero();
+    }
+
+    /** A merge undoes a failed start if the child ran on the other side. It must not undo a termination. */
+    @Test
+    void terminationOfFailedStartIsRecorded() {
+        UUID id = UUID.randomUUID();
+        String name = TestCluster.nameWhere("failed-", supervisor::isMine);
+        StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
+        Registry registry = new Registry(
+                new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 1, STORE, Runnable::run),
+                Runnable::run,
+                new ScheduledThreadPoolExecutor(0),
+                () -> false);
+        assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
+        assertThat(registry.named(Set.of(name))).singleElement().matches(ChildRecord::failedToStart);
+
+        assertThat(answer(terminate(name, id))).isEqualTo(NodeReply.Status.OK);
+
+        assertThat(registry.named(Set.of(name)))
+                .singleElement()
+                .matches(record -> !record.live() && !record.failedToStart());
     }
 
     @Test
