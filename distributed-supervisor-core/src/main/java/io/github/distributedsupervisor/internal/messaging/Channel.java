@@ -51,6 +51,9 @@ final class Channel {
     private boolean flushing;
     private boolean full;
     private boolean retired;
+    /** Whether {@link Channels} checks the deadlines of this channel. */
+    private boolean watched;
+
     private long session;
     private long nextSequence;
     private long pauseMillis;
@@ -78,6 +81,10 @@ final class Channel {
                 throw new MailboxFullException("too many messages of this node are waiting for child '" + name + "' ("
                         + channels.capacity().perChild()
                         + "); slow down, or raise distributed-supervisor.mailbox.capacity");
+            }
+            if (!watched) {
+                channels.watch(this);
+                watched = true;
             }
             if (!space.reserve(pending.payload.size())) {
                 throw noSpace(pending);
@@ -299,7 +306,7 @@ final class Channel {
         }
     }
 
-    /** Fails all messages whose deadline has passed. Returns whether the channel was idle and has been retired. */
+    /** Fails all messages whose deadline has passed. Returns false when no message is left that must be checked again. */
     boolean expire(long nowNanos) {
         List<Pending> expired = new ArrayList<>();
         lock.lock();
@@ -310,12 +317,22 @@ final class Channel {
             if (!expired.isEmpty()) {
                 flush();
             }
-            boolean empty = waiting.isEmpty() && underWay.isEmpty() && refused.isEmpty();
-            retired = empty && !searching && nowNanos - usedNanos > IDLE_NANOS;
-            return retired;
+            watched = !waiting.isEmpty() || !underWay.isEmpty() || !refused.isEmpty();
+            return watched;
         } finally {
             lock.unlock();
             finishLate(expired); // always, because they have been removed from all lists
+        }
+    }
+
+    /** Returns whether the channel has been idle for long. Then it accepts no more messages. */
+    boolean retireIfIdle(long nowNanos) {
+        lock.lock();
+        try {
+            retired = !watched && !searching && nowNanos - usedNanos > IDLE_NANOS;
+            return retired;
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -7,9 +7,11 @@ import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
-import java.util.Map;
+import java.util.Iterator;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,8 +30,12 @@ public final class Channels {
 
     private static final Logger LOG = LoggerFactory.getLogger(Channels.class);
     private static final long TICK_MILLIS = 20;
+    private static final long RETIRE_MILLIS = 5_000;
 
     private final ConcurrentMap<String, Channel> channels = new ConcurrentHashMap<>();
+    /** The channels that had messages at the last tick, or have got one since. */
+    private final Queue<Channel> watched = new ConcurrentLinkedQueue<>();
+
     private final AtomicLong sessions = new AtomicLong();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final LongAdder lateReplies = new LongAdder();
@@ -73,6 +79,7 @@ public final class Channels {
     /** Starts to check deadlines. */
     public void start() {
         scheduler.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(this::retireIdle, RETIRE_MILLIS, RETIRE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Sends a message after all earlier ones to the same child. */
@@ -130,16 +137,29 @@ public final class Channels {
         channels.values().forEach(channel -> channel.avoid(node));
     }
 
+    void watch(Channel channel) {
+        watched.add(channel);
+    }
+
     private void tick() {
         long now = time.nanos();
-        for (Map.Entry<String, Channel> each : channels.entrySet()) {
+        for (Iterator<Channel> each = watched.iterator(); each.hasNext(); ) {
             try {
-                if (each.getValue().expire(now)) {
-                    channels.remove(each.getKey(), each.getValue());
+                if (!each.next().expire(now)) {
+                    each.remove();
                 }
             } catch (Throwable e) { // otherwise this task would not run again, and no call would ever time out
                 FatalError.survived(LOG, "checking the deadlines of messages", e);
             }
+        }
+    }
+
+    private void retireIdle() {
+        long now = time.nanos();
+        try {
+            channels.values().removeIf(channel -> channel.retireIfIdle(now));
+        } catch (Throwable e) {
+            FatalError.survived(LOG, "removing idle channels", e);
         }
     }
 

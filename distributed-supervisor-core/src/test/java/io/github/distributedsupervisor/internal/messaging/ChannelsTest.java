@@ -139,6 +139,21 @@ class ChannelsTest {
     }
 
     @Test
+    void messageAfterIdleTimeStillTimesOut() {
+        for (Duration idle : List.of(A_PAUSE, Duration.ofMinutes(1))) {
+            send("before " + idle);
+            network.accept("before " + idle);
+            time.pass(idle);
+
+            send("after " + idle);
+            time.pass(PATIENCE.plus(A_PAUSE));
+
+            assertThat(outcomes.get("after " + idle)).isInstanceOf(ChildCallTimeoutException.class);
+        }
+        assertThat(network.searches).as("the idle channel was replaced").isEqualTo(2);
+    }
+
+    @Test
     void expiredRefusedMessageReportsMailboxFull() {
         send("a", "b");
         network.reply("b", Reply.Refused.FULL);

@@ -18,7 +18,7 @@ class RoutingTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration A_PAUSE = Duration.ofMillis(200);
-    private static final Duration IDLE = Duration.ofSeconds(11);
+    private static final Duration IDLE = Duration.ofSeconds(15);
 
     private final HandDrivenTime time = new HandDrivenTime(-60_000_000_000L);
     private final HandDrivenNetwork network = new HandDrivenNetwork(time);
