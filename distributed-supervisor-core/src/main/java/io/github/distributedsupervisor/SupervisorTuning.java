@@ -161,8 +161,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     }
 
     /**
-     * Sets how often the supervisor compares records, members and local children to repair differences. While nothing
-     * changes, only every 15th comparison takes place. After each change in the cluster, there is an additional one.
+     * Sets how often the supervisor compares records, members and local children to repair differences. While the nodes
+     * stay the same, only every 15th comparison reads all records. The others read those that have changed. After each change in the cluster, there is an additional one.
      *
      * @param interval positive
      * @return this

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 
 class IdleClusterTest {
@@ -17,37 +18,39 @@ class IdleClusterTest {
                 .sum();
     }
 
+    /** Waits until no node has read all its records for four sweeps, in which an activity was repeated all the time. */
+    private void awaitNoReadsDuring(TestCluster cluster, ThrowingRunnable activity) {
+        await().until(() -> {
+            long before = reads(cluster);
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .during(TestCluster.SWEEP.multipliedBy(4))
+                    .untilAsserted(activity);
+            return reads(cluster) == before;
+        });
+    }
+
     @Test
-    void idleNodesRarelyReadRecords() {
+    void idleNodesRarelyReadAllRecords() {
         try (TestCluster cluster = TestCluster.of(2)) {
             cluster.startCounters(20);
-
-            // four sweeps; a node that is not idle reads the records in each of them
-            Duration quiet = TestCluster.SWEEP.multipliedBy(4);
-            await().atMost(Duration.ofSeconds(20)).until(() -> {
-                long before = reads(cluster);
-                Thread.sleep(quiet.toMillis());
-                return reads(cluster) == before;
-            });
-
+            awaitNoReadsDuring(cluster, () -> {});
             long before = reads(cluster);
-            cluster.first().terminateChild("counter-0");
             await().untilAsserted(() -> assertThat(reads(cluster)).isGreaterThan(before));
         }
     }
 
     @Test
-    void checkpointsDoNotMakeNodesReadRecords() {
-        try (TestCluster cluster = TestCluster.of(1)) {
+    void changesOfChildrenCauseNoCompleteRead() {
+        try (TestCluster cluster = TestCluster.of(2, builder -> builder.minResidency(Duration.ofHours(1)))) {
+            DistributedSupervisor supervisor = cluster.first();
             cluster.startCounters(1);
-
-            await().until(() -> {
-                long before = reads(cluster);
-                long end = System.nanoTime() + TestCluster.SWEEP.multipliedBy(4).toNanos();
-                while (System.nanoTime() < end) {
-                    cluster.first().call("counter-0", "checkpoint");
-                }
-                return reads(cluster) == before;
+            supervisor.startChild(ChildSpec.of(LedgerChild.class).name("dozer").passivateAfter(Duration.ofMillis(1)));
+            awaitNoReadsDuring(cluster, () -> {
+                supervisor.call("counter-0", "checkpoint");
+                supervisor.terminateChild(
+                        supervisor.startChild(ChildSpec.of(CounterChild.class)).name());
+                supervisor.call("dozer", "add");
             });
         }
     }

@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +36,7 @@ public final class Auditor {
     private final Audit audit = new Audit();
     private final AtomicBoolean underWay = new AtomicBoolean();
     private volatile long rounds;
-    private volatile boolean allInOrder;
+    private volatile @Nullable Set<String> problems;
 
     /** @param executor runs the comparison */
     public Auditor(PeerRequests requests, ChildDifferences childDifferences, Executor executor) {
@@ -43,16 +45,17 @@ public final class Auditor {
         this.executor = executor;
     }
 
-    /** Whether all nodes have answered in the last sweep, and no problem was found. */
-    boolean foundAllInOrder() {
-        return allInOrder;
+    /** The names that had a problem in the last check; null unless all nodes have answered. */
+    @Nullable
+    Set<String> problems() {
+        return problems;
     }
 
     /** Starts one check. Runs on the thread of the reconcile loop and does not block. */
     void sweep(ClusterView view, List<ChildRecord> coordinated) {
         long round = rounds + 1;
         rounds = round;
-        allInOrder = false;
+        problems = null;
         Map<String, Map<String, Long>> byHost = new HashMap<>();
         for (String node : view.states().keySet()) {
             if (view.stateOf(node) != NodeState.ABSENT) {
@@ -112,7 +115,7 @@ public final class Auditor {
             differences.put(each.getKey(), reply.incarnations());
         }
         Set<Audit.Sighting> seen = Audit.compare(view, coordinated, differences);
-        allInOrder = seen.isEmpty() && round == rounds;
+        problems = round == rounds ? seen.stream().map(Audit.Sighting::name).collect(Collectors.toSet()) : null;
         for (Audit.Sighting found : round(seen)) {
             LOG.warn("child '{}' has had the problem {} for several sweeps", found.name(), found.finding());
         }

@@ -1,43 +1,73 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which sweeps can skip the comparison, because nothing has changed since the last one. The comparison reads
- * the records, which is expensive when there are many children. Not thread-safe.
+ * Decides which records a pass compares. Reading all records is expensive when there are many children. While all is in
+ * order, a pass therefore compares only the records that have changed, and those that were unsettled in the last pass.
+ * Not thread-safe.
  */
 final class QuietSweeps {
 
-    /** One of this many sweeps compares anyway, in case a change was missed. */
+    /** One of this many sweeps compares all records anyway, in case a change was missed. */
     static final int PERIOD = 15;
 
-    private @Nullable Object compared;
-    private @Nullable Object inOrder;
+    private long mark;
+    private boolean inOrder;
+    private boolean audited;
     private int left;
+    private Set<String> unsettled = Set.of();
+    /** The names that were unsettled in the last pass and have not changed since. */
+    private Set<String> stalled = Set.of();
+
+    /** Makes the next pass compare all records. */
+    void disturb() {
+        inOrder = false;
+    }
 
     /**
-     * Must be called before a comparison reads the records.
+     * Must be called before a pass reads the records.
      *
-     * @param mark stands for the members, partitions and records: two marks are equal if none has changed between them,
-     *     except by checkpoints and runs
-     * @param sweeps whether this is a sweep, in which all nodes are asked too
+     * @param newMark differs from the last one if members or partitions have changed
+     * @param changed the names that have changed since the last call; null when they are not known
+     * @param problems the names for which nodes and records differed in the last audit; null when not all nodes have
+     *     answered
+     * @param sweeps whether this pass is a sweep. When a sweep compares all records, it also starts an audit
+     * @return the names to compare; null for all
      */
-    void compares(Object mark, boolean sweeps) {
-        compared = sweeps ? mark : null;
-        inOrder = null;
+    @Nullable
+    Set<String> begin(long newMark, @Nullable Set<String> changed, @Nullable Set<String> problems, boolean sweeps) {
+        Set<String> names = new HashSet<>(unsettled);
+        stalled = new HashSet<>(unsettled);
+        if (changed != null) {
+            names.addAll(changed);
+            stalled.removeAll(changed);
+        }
+        // a child that changes during an audit often looks like a problem
+        audited |= problems != null && names.containsAll(problems);
+        boolean enough = inOrder && audited && changed != null && newMark == mark && left > 0;
+        inOrder = enough && names.isEmpty();
+        if (enough) {
+            left -= sweeps ? 1 : 0;
+            return names;
+        }
+        mark = newMark;
+        audited = false;
+        left = sweeps ? PERIOD - 1 : 0;
+        return null;
     }
 
     /**
-     * Must be called when a comparison found no differences, and nothing will be due in the next {@link #PERIOD}
-     * sweeps.
+     * Must be called when a pass has found no differences, or only some that concern single children.
+     *
+     * @param newUnsettled the names that may need an action in the next {@link #PERIOD} sweeps. If one of them makes no
+     *     progress, the next pass compares all records
      */
-    void foundInOrder() {
-        inOrder = compared;
-        left = PERIOD - 1;
-    }
-
-    /** Whether this sweep can skip the comparison. Call it at most once in each sweep, because it counts them. */
-    boolean mayRest(Object mark) {
-        return mark.equals(inOrder) && left-- > 0;
+    void foundInOrder(Set<String> newUnsettled) {
+        unsettled = newUnsettled;
+        inOrder = Collections.disjoint(stalled, newUnsettled);
     }
 }

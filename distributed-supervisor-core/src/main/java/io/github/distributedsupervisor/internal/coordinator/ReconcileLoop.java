@@ -33,6 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,6 +128,11 @@ public final class ReconcileLoop {
     /** Starts a pass soon. Any thread. */
     public void wake() {
         news = true;
+        again();
+    }
+
+    /** Starts a pass soon, which may compare only some of the records. */
+    private void again() {
         if (!woken.getAndSet(true)) {
             passSoon();
         }
@@ -165,9 +172,11 @@ public final class ReconcileLoop {
 
     private void begin() {
         boolean sweeps = sweep;
-        boolean rests = sweeps && !news;
         sweep = false;
-        news = false;
+        if (news) {
+            news = false;
+            quiet.disturb();
+        }
         if (!guard.memberRuns()) {
             over(); // the Hazelcast member has shut down
             return;
@@ -180,14 +189,12 @@ public final class ReconcileLoop {
         }
         if (guard.holds()) {
             // must be taken before the records are read
-            Object mark = List.of(directory.partitions().look(), registry.changes());
-            if (rests && auditor.foundAllInOrder() && quiet.mayRest(mark)) {
-                registry.checkStore();
-                runner.passivateIdle();
-                over();
+            Set<String> names =
+                    quiet.begin(directory.partitions().look(), registry.takeChanged(), auditor.problems(), sweeps);
+            if (names == null) {
+                compareAll(sweeps);
             } else {
-                quiet.compares(mark, sweeps);
-                reconcile(sweeps);
+                compareOnly(names, sweeps);
             }
         } else {
             over(); // the loop is woken when this node gets a lease
@@ -226,7 +233,7 @@ public final class ReconcileLoop {
         thread.schedule(this::wake, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void reconcile(boolean sweeps) {
+    private void compareAll(boolean sweeps) {
         ClusterView before = directory.view();
         List<LocalChild> children = host.snapshot();
         Set<Object> mine = directory
@@ -239,7 +246,31 @@ public final class ReconcileLoop {
             expectedRecords = coordinated.size();
             restoration.retryUnreadable(coordinated, sweeps, this::wake);
             restoration.compareAgain(taken.see(coordinated, time.millis()));
-            readHosted(before.self(), coordinated, children, hosted -> decide(sweeps, children, coordinated, hosted));
+            readHosted(
+                    before.self(),
+                    coordinated,
+                    children,
+                    hosted -> decide(null, sweeps, children, coordinated, hosted));
+        });
+    }
+
+    private void compareOnly(Set<String> names, boolean sweeps) {
+        if (sweeps) {
+            registry.checkStore();
+            runner.passivateIdle();
+        }
+        if (names.isEmpty()) {
+            over();
+            return;
+        }
+        String self = directory.self();
+        List<LocalChild> children = host.snapshot(names);
+        Set<String> mine = names.stream()
+                .filter(name -> self.equals(directory.coordinatorOf(name)))
+                .collect(Collectors.toSet());
+        read(() -> registry.named(mine), coordinated -> {
+            taken.seeSome(coordinated, time.millis());
+            readHosted(self, coordinated, children, hosted -> decide(names, false, children, coordinated, hosted));
         });
     }
 
@@ -283,14 +314,20 @@ public final class ReconcileLoop {
         });
     }
 
+    /** @param names the names that this pass compares; null for all */
     private void decide(
-            boolean sweeps, List<LocalChild> children, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
+            @Nullable Set<String> names,
+            boolean sweeps,
+            List<LocalChild> children,
+            List<ChildRecord> coordinated,
+            List<ChildRecord> hosted) {
         directory.partitions().look();
         // must be taken after the records are read: they may already name a node that has just joined, and it would be
         // considered dead if it were missing in the view
         ClusterView view = directory.view();
         lost.see(view, directory.nodes());
         host.catalog.coordinates(
+                names,
                 coordinated,
                 record -> !view.alive(record.host()),
                 record -> ChildDescriptions.statusOf(record, record.host() != null, () -> view));
@@ -344,25 +381,24 @@ public final class ReconcileLoop {
         // overdue claims need no early pass: this pass has handled them, or they wait for a node that is missing
         boolean waitsForClaims = overdueClaims.anyClaimPending();
         if (waitsForStability || waitsForClaims) {
-            later(Math.max(50, settings.stableAfter().toMillis() / 4));
-        } else if (actions.isEmpty() && isInOrder(input)) {
-            quiet.foundInOrder();
+            thread.schedule(this::again, Math.max(50, settings.stableAfter().toMillis() / 4), TimeUnit.MILLISECONDS);
+        }
+        boolean moves = !input.moving().isEmpty() || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
+        if (!waitsForStability && !moves && isInOrder(input.view())) {
+            long restMillis = QuietSweeps.PERIOD * settings.sweepInterval().toMillis();
+            quiet.foundInOrder(Reconciler.unsettled(
+                    input, actions, input.now() + restMillis + input.limits().wakeAheadMillis()));
         }
         over();
     }
 
-    private boolean isInOrder(ReconcileInput input) {
-        long restMillis = QuietSweeps.PERIOD * settings.sweepInterval().toMillis();
-        return guard.isClear(input.view().members())
-                && ownsWhatItCoordinates(input.view())
-                && restoration.isComplete()
-                && Reconciler.isAtRest(
-                        input, input.now() + restMillis + input.limits().wakeAheadMillis());
+    private boolean isInOrder(ClusterView view) {
+        return guard.isClear(view.members()) && ownsWhatItCoordinates(view) && restoration.isComplete();
     }
 
     /**
-     * Whether this node owns all partitions that it coordinates. If it does not, {@link Registry#changes} does not
-     * count all changes of their records.
+     * Whether this node owns all partitions that it coordinates. If it does not, {@link Registry#takeChanged} misses
+     * changes of their records.
      */
     private boolean ownsWhatItCoordinates(ClusterView view) {
         String self = view.self();

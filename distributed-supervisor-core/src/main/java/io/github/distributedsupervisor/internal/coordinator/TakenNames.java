@@ -36,14 +36,7 @@ public final class TakenNames {
      * @return the names whose records are missing, but may still be written again
      */
     Set<String> see(List<ChildRecord> coordinated, long nowMillis) {
-        for (ChildRecord record : coordinated) {
-            missing.remove(record.name());
-            if (record.live()) {
-                present.put(record.name(), nowMillis);
-            } else {
-                present.remove(record.name());
-            }
-        }
+        seeSome(coordinated, nowMillis);
         present.forEach((name, at) -> {
             if (at < nowMillis && at <= lookedAt) {
                 missing.put(name, nowMillis);
@@ -53,6 +46,18 @@ public final class TakenNames {
         lookedAt = nowMillis;
         missing.values().removeIf(since -> nowMillis - since > keptMillis);
         return Set.copyOf(missing.keySet());
+    }
+
+    /** Notes some of the records that this node coordinates. Does not look for missing ones. */
+    void seeSome(List<ChildRecord> records, long nowMillis) {
+        for (ChildRecord record : records) {
+            missing.remove(record.name());
+            if (record.live()) {
+                present.put(record.name(), nowMillis);
+            } else {
+                present.remove(record.name());
+            }
+        }
     }
 
     /** Notes that a child was started. */

@@ -29,22 +29,34 @@ public final class Reconciler {
     }
 
     /**
-     * Whether {@link #decide} will have nothing urgent to do until a record or the cluster changes. Call this only when
-     * it has just returned no actions. The result is false when a child is starting, moving or stopping, when a child
-     * has moved so recently that it may not move again yet, and when a sleeping child has a run that is due by the
-     * given time.
+     * The names about which {@link #decide} may soon have something to do, even if no record and no member changes. These
+     * are the children with an action, those that are starting, moving or stopping, those that belong on another node
+     * but have moved too recently, and sleeping children with a run that is due by the given time.
      *
+     * @param decided the result of {@link #decide}
      * @param until epoch millis
      */
-    public static boolean isAtRest(ReconcileInput input, long until) {
-        return input.moving().isEmpty()
-                && input.children().stream().allMatch(LocalChild::settled)
-                && input.coordinated().stream().allMatch(record -> switch (record.phase()) {
-                    case STARTING, RELEASED, STOPPING, UNREADABLE -> false;
-                    case PASSIVE -> !RunPlanner.isDue(record.spec(), until);
-                    case RUNNING, RESTARTING -> input.view().alive(record.host()) && hasStayed(input, record);
-                    case QUARANTINED, REMOVED -> true;
-                });
+    public static Set<String> unsettled(ReconcileInput input, List<Action> decided, long until) {
+        Placer placer = new Placer(input.view());
+        Set<String> names = new HashSet<>();
+        decided.forEach(action -> names.add(action.name()));
+        input.children().stream().filter(child -> !child.settled()).forEach(child -> names.add(child.name()));
+        input.coordinated().stream()
+                .filter(record -> !isSettled(input, record, until, placer))
+                .forEach(record -> names.add(record.name()));
+        return names;
+    }
+
+    private static boolean isSettled(ReconcileInput input, ChildRecord record, long until, Placer placer) {
+        String host = record.host();
+        return switch (record.phase()) {
+            case STARTING, RELEASED, STOPPING, UNREADABLE -> false;
+            case PASSIVE -> !RunPlanner.isDue(record.spec(), until);
+            case RUNNING, RESTARTING ->
+                input.view().alive(host)
+                        && (hasStayed(input, record) || Objects.equals(host, placer.choose(record.spec(), host)));
+            case QUARANTINED, REMOVED -> true;
+        };
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The children that this node counts and lists for operators: those that run here, and those that this node coordinates
@@ -47,20 +48,24 @@ public final class ChildCatalog {
     /**
      * Updates the children that run on no living node.
      *
-     * @param records all records that this node coordinates
-     * @param homeless tells whether no living node runs the child
+     * @param names the names to update; null for all
+     * @param records those records of these names that this node coordinates
+     * @param unhosted tells whether no living node runs the child
      * @param status returns the status of such a child
      */
     public void coordinates(
-            List<ChildRecord> records, Predicate<ChildRecord> homeless, Function<ChildRecord, ChildStatus> status) {
+            @Nullable Set<String> names,
+            List<ChildRecord> records,
+            Predicate<ChildRecord> unhosted,
+            Function<ChildRecord, ChildStatus> status) {
         Set<String> seen = new HashSet<>();
         for (ChildRecord record : records) {
-            if (record.live() && homeless.test(record) && !hosted.has(record.name())) {
+            if (record.live() && unhosted.test(record) && !hosted.has(record.name())) {
                 seen.add(record.name());
                 elsewhere.note(record.name(), entry(record, status.apply(record)));
             }
         }
-        for (String name : elsewhere.names()) {
+        for (String name : names == null ? elsewhere.names() : names) {
             if (!seen.contains(name)) {
                 elsewhere.forget(name);
             }

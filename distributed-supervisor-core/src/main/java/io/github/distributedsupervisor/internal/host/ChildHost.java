@@ -29,6 +29,8 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -167,6 +169,15 @@ public class ChildHost implements ProcessOwner {
 
     public List<LocalChild> snapshot() {
         return children.values().stream().map(HostedChild::snapshot).toList();
+    }
+
+    /** Like {@link #snapshot()}, but only of the children with these names. */
+    public List<LocalChild> snapshot(Set<String> names) {
+        return names.stream()
+                .map(children::get)
+                .filter(Objects::nonNull)
+                .map(HostedChild::snapshot)
+                .toList();
     }
 
     // ---- control thread

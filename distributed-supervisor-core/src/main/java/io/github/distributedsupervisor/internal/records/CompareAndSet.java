@@ -83,7 +83,7 @@ final class CompareAndSet
         RecordValue next = new RecordValue(written());
         entry.setValue(next);
         if (current == null || !wanted.continuesRunOf(current)) {
-            RegistryMap.countChange(hazelcast);
+            RegistryMap.changed(hazelcast, wanted.name());
         }
         effect = new Replace(next);
         return new Outcome(true, null);

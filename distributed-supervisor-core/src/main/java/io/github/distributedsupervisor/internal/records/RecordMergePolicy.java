@@ -47,7 +47,7 @@ public final class RecordMergePolicy
                     ? merging.getRawValue()
                     : existing.getRawValue(); // unchanged, so that the merge of the other records continues
         }
-        RegistryMap.countChange(hazelcast);
+        RegistryMap.changed(hazelcast, smaller.name());
         boolean quorum = hazelcast != null && hazelcast.getUserContext().containsKey(QUORUM);
         return new RecordValue(RecordMerge.merge(larger, smaller, quorum));
     }

@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 public class Registry {
 
-    private final HazelcastInstance hazelcast;
     private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
     private final @Nullable StoreClient stored;
     private final Executor executor;
     private final GridRecords grid;
     private final ManyRecords all;
+    private final RegistryMap.Changes changes;
+    private long changesTaken;
 
     /**
      * Where the records are kept.
@@ -69,7 +70,7 @@ public class Registry {
      * @param stopped when true, failed reads are no longer repeated
      */
     public Registry(Place place, Executor executor, ScheduledExecutorService scheduler, BooleanSupplier stopped) {
-        this.hazelcast = place.hazelcast();
+        HazelcastInstance hazelcast = place.hazelcast();
         ChildStore store = place.store();
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), store != null);
         this.partitions = hazelcast.getPartitionService();
@@ -78,6 +79,7 @@ public class Registry {
         this.executor = executor;
         this.grid = new GridRecords(map, executor, scheduler, stopped);
         this.all = new ManyRecords(map);
+        this.changes = RegistryMap.changes(hazelcast);
     }
 
     /**
@@ -295,11 +297,16 @@ public class Registry {
     }
 
     /**
-     * The number of changes to the records that this member owns. Does not count the checkpoints and runs of running
-     * children, nor records that a Hazelcast client removes.
+     * The names of the records that this member owns and that have changed since the last call. Leaves out the
+     * checkpoints and runs of running children, and records that a Hazelcast client removes. May contain names of other
+     * supervisors. Must always be called on the same thread.
+     *
+     * @return null when too many records have changed
      */
-    public long changes() {
-        return RegistryMap.changes(hazelcast);
+    public @Nullable Set<String> takeChanged() {
+        long from = changesTaken;
+        changesTaken = changes.count();
+        return changes.between(from, changesTaken);
     }
 
     /**

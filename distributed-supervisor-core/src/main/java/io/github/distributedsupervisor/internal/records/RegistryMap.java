@@ -10,12 +10,13 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the Hazelcast map with the records of a supervisor. Configures it if the application has not, and refuses a
- * configuration that would lose records. Counts the changes of the records that a member owns.
+ * configuration that would lose records. Notes which of the records of a member have changed.
  */
 public final class RegistryMap {
 
@@ -47,20 +48,42 @@ public final class RegistryMap {
         return hazelcast.getMap(mapName);
     }
 
-    /** Counts a change of a record that this member owns. Called on partition threads. */
-    public static void countChange(@Nullable HazelcastInstance owner) {
+    /** Notes the change of a record that this member owns. Called on partition threads. */
+    public static void changed(@Nullable HazelcastInstance owner, String name) {
         if (owner != null) {
-            counter(owner).increment();
+            changes(owner).add(name);
         }
     }
 
-    /** The number of changes in the maps of all supervisors together. Can be called on any thread. */
-    static long changes(HazelcastInstance owner) {
-        return counter(owner).sum();
+    static Changes changes(HazelcastInstance owner) {
+        return (Changes) owner.getUserContext().computeIfAbsent(CHANGES, key -> new Changes());
     }
 
-    private static LongAdder counter(HazelcastInstance owner) {
-        return (LongAdder) owner.getUserContext().computeIfAbsent(CHANGES, key -> new LongAdder());
+    /** The names of the latest changes, in the maps of all supervisors together. Any thread. */
+    static final class Changes {
+
+        static final int KEPT = 32_768;
+
+        private final String[] names = new String[KEPT];
+        private long count;
+
+        synchronized void add(String name) {
+            names[(int) (count++ % KEPT)] = name;
+        }
+
+        synchronized long count() {
+            return count;
+        }
+
+        /** The names between two counts; null when some of them are no longer kept. */
+        @Nullable
+        Set<String> between(long from, long to) {
+            Set<String> changed = new HashSet<>();
+            for (long i = from; i < Math.min(to, from + KEPT); i++) { // without the lock, which partition threads need
+                changed.add(names[(int) (i % KEPT)]);
+            }
+            return count() - from > KEPT ? null : changed;
+        }
     }
 
     /** Marks the map as stored, so that other nodes can check it. Hazelcast itself does not use the store. */

@@ -283,11 +283,26 @@ class ReconcilerTest {
     }
 
     @Test
-    void notAtRestWhileMovedChildMustStay() {
+    void misplacedChildThatMustStayIsUnsettled() {
         minResidencyMillis = 500;
         coordinated.add(movedAt(NOW));
-        assertThat(Reconciler.isAtRest(input(NOW + 499), NOW + 30_000)).isFalse();
-        assertThat(Reconciler.isAtRest(input(NOW + 500), NOW + 30_000)).isTrue();
+        assertThat(Reconciler.unsettled(input(NOW + 499), List.of(), NOW + 30_000))
+                .hasSize(1);
+        assertThat(Reconciler.unsettled(input(NOW + 500), List.of(), NOW + 30_000))
+                .isEmpty();
+    }
+
+    @Test
+    void childThatMovedToItsPlaceIsSettled() {
+        minResidencyMillis = 500;
+        coordinated.add(record(Phase.RELEASED, null, 5).claimedBy("a", NOW).running(NOW));
+        assertThat(Reconciler.unsettled(input(NOW), List.of(), NOW + 30_000)).isEmpty();
+    }
+
+    @Test
+    void childWithActionIsUnsettled() {
+        List<Action> decided = List.of(new Action.StopObsolete("replaced", 5));
+        assertThat(Reconciler.unsettled(input(NOW), decided, NOW)).containsOnly("replaced");
     }
 
     @Test

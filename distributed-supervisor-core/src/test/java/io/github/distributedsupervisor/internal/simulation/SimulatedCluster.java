@@ -194,7 +194,7 @@ final class SimulatedCluster {
                             simulation.uses(Mitigation.MERGED_TOMBSTONES),
                             simulation.uses(Mitigation.MERGED_START),
                             simulation.uses(Mitigation.MERGED_NEWEST));
-            RegistryMap.countChange(owner.hazelcast().instance());
+            RegistryMap.changed(owner.hazelcast().instance(), record.name());
             simulation.trace("MERGED", record, "gives", merged);
             backUp(record.name(), owner);
         }
