@@ -161,8 +161,9 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     }
 
     /**
-     * Sets how often the supervisor compares records, members and local children to repair differences. While the nodes
-     * stay the same, only every 15th comparison reads all records. The others read those that have changed. After each change in the cluster, there is an additional one.
+     * Sets how often the supervisor compares records, members and local children to repair differences. It also
+     * compares them when a node joins or leaves. While the nodes stay the same, only every 15th comparison reads all
+     * records. The others read those that have changed.
      *
      * @param interval positive
      * @return this

@@ -106,13 +106,12 @@ class RepeatedRequestsTest {
                 new ScheduledThreadPoolExecutor(0),
                 () -> false);
         assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
-        assertThat(registry.named(Set.of(name))).singleElement().matches(ChildRecord::failedToStart);
+        assertThat(registry.named(Set.of(name))).singleElement().matches(ChildRecord::onlyFailedToStart);
 
         assertThat(answer(terminate(name, id))).isEqualTo(NodeReply.Status.OK);
 
-        assertThat(registry.named(Set.of(name)))
-                .singleElement()
-                .matches(record -> !record.live() && !record.failedToStart());
+        assertThat(registry.named(Set.of(name))).singleElement().matches(record -> !record.onlyFailedToStart());
+        assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at each sweep whether the children that this node coordinates run where their records say. Each node gets a
+ * Checks at each complete sweep whether the children that this node coordinates run where their records say. Each node gets a
  * list of the children that it should run. It answers with the differences and repairs them. A problem that lasts for
  * several sweeps is logged and counted.
  */
@@ -84,6 +84,11 @@ public final class Auditor {
                             },
                             this::execute);
         }
+    }
+
+    /** Called for a sweep without a check. Only problems that last for several sweeps in a row are counted. */
+    void skip() {
+        round(Set.of());
     }
 
     private void execute(Runnable comparison) {

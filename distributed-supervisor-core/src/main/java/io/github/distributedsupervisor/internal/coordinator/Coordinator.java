@@ -305,9 +305,8 @@ public final class Coordinator {
                 replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
             } else if (incarnation != 0 && record.incarnation() != incarnation) {
                 replyTo.accept(NodeReply.NONE);
-            } else if (meant && record.failedToStart()) {
-                // a merge undoes a failed start if the child ran on the other side, but it keeps a termination
-                records.write(record, record.removed(null, time.epochMillis()), replyTo);
+            } else if (meant && record.onlyFailedToStart()) {
+                records.write(record, record.terminated(time.epochMillis()), replyTo);
             } else if (!record.live()) {
                 replyTo.accept(meant ? NodeReply.ok(record.incarnation()) : noSuchChild());
             } else if (!meant) {

@@ -16,9 +16,13 @@ final class QuietSweeps {
     static final int PERIOD = 15;
 
     private long mark;
+    /** False from the start of a pass until {@link #foundInOrder}, so a complete pass follows one that has failed. */
     private boolean inOrder;
+    /** Whether the audit of the last complete pass has found nothing, or only names that were compared again. */
     private boolean audited;
+    /** The number of sweeps until the next complete one. */
     private int left;
+
     private Set<String> unsettled = Set.of();
     /** The names that were unsettled in the last pass and have not changed since. */
     private Set<String> stalled = Set.of();
@@ -46,7 +50,7 @@ final class QuietSweeps {
             names.addAll(changed);
             stalled.removeAll(changed);
         }
-        // a child that changes during an audit often looks like a problem
+        // a child that changes during an audit looks like a problem, but this pass compares it anyway
         audited |= problems != null && names.containsAll(problems);
         boolean enough = inOrder && audited && changed != null && newMark == mark && left > 0;
         inOrder = enough && names.isEmpty();
@@ -56,15 +60,15 @@ final class QuietSweeps {
         }
         mark = newMark;
         audited = false;
-        left = sweeps ? PERIOD - 1 : 0;
+        left = sweeps ? PERIOD - 1 : 0; // without an audit, the next sweep must be complete too
         return null;
     }
 
     /**
-     * Must be called when a pass has found no differences, or only some that concern single children.
+     * Must be called at the end of a pass if the members are stable and no children move for balance.
      *
-     * @param newUnsettled the names that may need an action in the next {@link #PERIOD} sweeps. If one of them makes no
-     *     progress, the next pass compares all records
+     * @param newUnsettled the names that may need an action in the next {@link #PERIOD} sweeps. If one of them is
+     *     unsettled twice without a change of its record, the next pass compares all records
      */
     void foundInOrder(Set<String> newUnsettled) {
         unsettled = newUnsettled;

@@ -194,6 +194,7 @@ public final class ReconcileLoop {
             if (names == null) {
                 compareAll(sweeps);
             } else {
+                names.addAll(runner.expected());
                 compareOnly(names, sweeps);
             }
         } else {
@@ -256,6 +257,7 @@ public final class ReconcileLoop {
 
     private void compareOnly(Set<String> names, boolean sweeps) {
         if (sweeps) {
+            auditor.skip();
             registry.checkStore();
             runner.passivateIdle();
         }
@@ -269,7 +271,7 @@ public final class ReconcileLoop {
                 .filter(name -> self.equals(directory.coordinatorOf(name)))
                 .collect(Collectors.toSet());
         read(() -> registry.named(mine), coordinated -> {
-            taken.seeSome(coordinated, time.millis());
+            taken.seeSome(coordinated);
             readHosted(self, coordinated, children, hosted -> decide(names, false, children, coordinated, hosted));
         });
     }

@@ -36,7 +36,7 @@ public final class TakenNames {
      * @return the names whose records are missing, but may still be written again
      */
     Set<String> see(List<ChildRecord> coordinated, long nowMillis) {
-        seeSome(coordinated, nowMillis);
+        note(coordinated, nowMillis);
         present.forEach((name, at) -> {
             if (at < nowMillis && at <= lookedAt) {
                 missing.put(name, nowMillis);
@@ -48,8 +48,12 @@ public final class TakenNames {
         return Set.copyOf(missing.keySet());
     }
 
-    /** Notes some of the records that this node coordinates. Does not look for missing ones. */
-    void seeSome(List<ChildRecord> records, long nowMillis) {
+    /** Treats these records as if the last call of {@link #see} had had them. Must be called on the same thread. */
+    void seeSome(List<ChildRecord> records) {
+        note(records, lookedAt);
+    }
+
+    private void note(List<ChildRecord> records, long nowMillis) {
         for (ChildRecord record : records) {
             missing.remove(record.name());
             if (record.live()) {

@@ -62,7 +62,17 @@ public record ChildRecord(
      * start.
      */
     public boolean failedToStart() {
-        return !live() && !established && history.lastFailure() != null;
+        return !live() && history.lastFailure() != null;
+    }
+
+    /** Whether a failed start is the only reason for this tombstone. Then a merge may bring the child back. */
+    public boolean onlyFailedToStart() {
+        return failedToStart() && !established;
+    }
+
+    /** Marks the tombstone of a failed start as terminated. It then counts as that of a child that has run. */
+    public ChildRecord terminated(long now) {
+        return change(phase, host, target, now).withEstablished(true);
     }
 
     /** Whether both records are the result of the same change, or both are null. */

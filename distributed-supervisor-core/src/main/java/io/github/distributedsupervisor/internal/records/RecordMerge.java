@@ -45,10 +45,10 @@ final class RecordMerge {
     private static ChildRecord ofOneChild(ChildRecord existing, ChildRecord merging, boolean quorum) {
         boolean merges = merging.live() && merging.phase() != Phase.STOPPING;
         if (!existing.live()) {
-            boolean onlyFailed = existing.failedToStart() && merges && merging.established();
+            boolean onlyFailed = existing.onlyFailedToStart() && merges && merging.established();
             return onlyFailed ? keep(merging, existing) : keep(existing, merging);
         }
-        if (merging.failedToStart() && existing.established()) {
+        if (merging.onlyFailedToStart() && existing.established()) {
             return keep(existing, merging);
         }
         if (!merges) {

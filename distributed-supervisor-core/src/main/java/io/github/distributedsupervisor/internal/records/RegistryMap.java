@@ -79,7 +79,8 @@ public final class RegistryMap {
         @Nullable
         Set<String> between(long from, long to) {
             Set<String> changed = new HashSet<>();
-            for (long i = from; i < Math.min(to, from + KEPT); i++) { // without the lock, which partition threads need
+            // without the lock, so that no partition thread waits; the count then tells whether a name was overwritten
+            for (long i = from; i < Math.min(to, from + KEPT); i++) {
                 changed.add(names[(int) (i % KEPT)]);
             }
             return count() - from > KEPT ? null : changed;

@@ -152,6 +152,18 @@ class RecordMergeTest {
                 .isFalse();
     }
 
+    @Test
+    void childTerminatedDuringFailedStartStaysRemoved() {
+        ChildRecord starting = ChildRecord.create(SPEC, null, "a", START, 1_000);
+        ChildRecord running = starting.running(1_001);
+        ChildRecord terminated = starting.claimedBy("b", 5_000)
+                .removed(Records.failure("no port"), 5_001)
+                .terminated(5_002);
+
+        assertThat(RecordMerge.merge(terminated, running, false).live()).isFalse();
+        assertThat(RecordMerge.merge(running, terminated, false).phase()).isEqualTo(Phase.STOPPING);
+    }
+
     /** Merges each pair of records that the two sides of a split can have for one child. */
     @Test
     void everyPairKeepsTheRules() {
