@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at each complete sweep whether the children that this node coordinates run where their records say. Each node gets a
- * list of the children that it should run. It answers with the differences and repairs them. A problem that lasts for
- * several sweeps is logged and counted.
+ * Checks whether the children that this node coordinates run where their records say, at each sweep that reads all
+ * records. Each node gets a list of the children that it should run. It answers with the differences and repairs them. A
+ * problem that lasts for several sweeps is logged and counted.
  */
 public final class Auditor {
 

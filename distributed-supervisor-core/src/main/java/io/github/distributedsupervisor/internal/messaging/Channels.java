@@ -143,7 +143,9 @@ public final class Channels {
 
     private void tick() {
         long now = time.nanos();
-        for (Iterator<Channel> each = watched.iterator(); each.hasNext(); ) {
+        Iterator<Channel> each = watched.iterator();
+        // counted, because busy senders may add channels as fast as this loop removes them
+        for (int left = watched.size(); left > 0 && each.hasNext(); left--) {
             try {
                 if (!each.next().expire(now)) {
                     each.remove();
