@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,8 @@ class LateClaimTest {
     private final HazelcastInstance claimant = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final HazelcastInstance other = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final HazelcastInstance lost = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
-    private final Registry registry =
-            new Registry(new Registry.Place(claimant, "late", 2, null, threads), threads, threads, () -> false);
+    private final Registry registry = new Registry(
+            new Registry.Place(claimant, "late", 2, null, threads, Time.SYSTEM), threads, threads, () -> false);
 
     @AfterEach
     void stop() {

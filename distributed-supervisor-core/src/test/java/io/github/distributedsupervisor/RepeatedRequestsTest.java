@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -101,7 +102,7 @@ class RepeatedRequestsTest {
         String name = TestCluster.nameWhere("failed-", supervisor::isMine);
         StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
         Registry registry = new Registry(
-                new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 1, STORE, Runnable::run),
+                new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 1, STORE, Runnable::run, Time.SYSTEM),
                 Runnable::run,
                 new ScheduledThreadPoolExecutor(0),
                 () -> false);

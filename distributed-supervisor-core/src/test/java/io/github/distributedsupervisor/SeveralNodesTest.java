@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -200,7 +201,7 @@ class SeveralNodesTest {
             String name = TestCluster.nameWhere("claimed-", cluster.first()::isMine);
             cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
             Registry registry = new Registry(
-                    new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 2, null, threads),
+                    new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 2, null, threads, Time.SYSTEM),
                     threads,
                     threads,
                     () -> false);

@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.internal;
 
-import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.Departure;
-import io.github.distributedsupervisor.internal.host.FencedStates;
+import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
@@ -28,11 +26,9 @@ public final class Drain {
     private static final long LINGER_MILLIS = 150;
     private static final long ANNOUNCE_MILLIS = 1_000;
 
-    private final HazelcastInstance hazelcast;
-    private final NodeDirectory directory;
+    private final NodeContext context;
     private final ChildHost host;
-    private final Departure departure;
-    private final FencedStates fenced;
+    private final UnsavedStates unsaved;
     private final Threads threads;
     private final Time time;
     private final Runnable wake;
@@ -40,22 +36,12 @@ public final class Drain {
     private final Executor blocking;
     private volatile boolean refused;
 
-    Drain(
-            HazelcastInstance hazelcast,
-            NodeDirectory directory,
-            ChildHost host,
-            Departure departure,
-            FencedStates fenced,
-            Threads threads,
-            Time time,
-            Runnable wake) {
-        this.hazelcast = hazelcast;
-        this.directory = directory;
+    Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
+        this.context = context;
         this.host = host;
-        this.departure = departure;
-        this.fenced = fenced;
-        this.threads = threads;
-        this.time = time;
+        this.unsaved = unsaved;
+        this.threads = context.threads();
+        this.time = context.time();
         this.wake = wake;
         this.thread = threads.ownThread("drain");
         this.blocking = threads.ownThread("demote");
@@ -66,7 +52,7 @@ public final class Drain {
         long deadline = time.millis() + timeout.toMillis();
         return begin(timeout)
                 .thenComposeAsync(known -> giveUpPartitions(withPartitions, deadline), thread)
-                .thenComposeAsync(gone -> giveAway(deadline), thread)
+                .thenComposeAsync(gone -> handOffChildren(deadline), thread)
                 .thenComposeAsync(empty -> leave().thenApplyAsync(done -> empty, thread), thread);
     }
 
@@ -80,11 +66,11 @@ public final class Drain {
         return begin(timeout)
                 .thenComposeAsync(
                         known -> {
-                            if (directory.view().readyNodes().isEmpty()) {
+                            if (context.directory().view().readyNodes().isEmpty()) {
                                 LOG.warn("this node keeps its children, because no other node can take them now");
                                 return takeAgain().thenApplyAsync(ready -> false, thread);
                             }
-                            return giveAway(deadline)
+                            return handOffChildren(deadline)
                                     .thenComposeAsync(
                                             empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread),
                                             thread);
@@ -102,7 +88,7 @@ public final class Drain {
                         thread);
     }
 
-    private CompletableFuture<Boolean> giveAway(long deadline) {
+    private CompletableFuture<Boolean> handOffChildren(long deadline) {
         return announce(NodeState.EVICTING)
                 .thenComposeAsync(known -> awaitChildrenGone(deadline), thread)
                 .thenApplyAsync(
@@ -135,12 +121,13 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> announce(NodeState state) {
-        return threads.within(ANNOUNCE_MILLIS, directory.become(state)) // after that, the next exchange tells them
+        return threads.within(
+                        ANNOUNCE_MILLIS, context.directory().become(state)) // after that, the next exchange tells them
                 .whenCompleteAsync((known, failure) -> wake.run(), thread);
     }
 
     private CompletableFuture<Boolean> giveUpPartitions(boolean wanted, long deadline) {
-        if (!wanted || directory.view().readyNodes().isEmpty()) {
+        if (!wanted || context.directory().view().readyNodes().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
         // at most half of the time, so that the children can still leave if the partitions do not
@@ -150,7 +137,8 @@ public final class Drain {
 
     /** Waits until the partitions have left. Does not wait when no other node can take them. */
     private CompletableFuture<Boolean> awaitPartitionsGone(CompletableFuture<?> demotion, long end) {
-        boolean over = demotion.isDone() || directory.view().readyNodes().isEmpty();
+        boolean over =
+                demotion.isDone() || context.directory().view().readyNodes().isEmpty();
         if (!over && time.millis() < end) {
             return after(STEP_MILLIS).thenComposeAsync(done -> awaitPartitionsGone(demotion, end), thread);
         }
@@ -163,12 +151,12 @@ public final class Drain {
     /** Gives up the partitions of the Hazelcast member. Does this only once, because all its supervisors share them. */
     private CompletableFuture<?> demotion() {
         CompletableFuture<Void> made = new CompletableFuture<>();
-        if (hazelcast.getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
+        if (context.hazelcast().getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
             return underWay;
         }
         blocking.execute(() -> {
             try {
-                hazelcast.getCluster().demoteLocalDataMember();
+                context.hazelcast().getCluster().demoteLocalDataMember();
             } catch (RuntimeException e) {
                 LOG.info("this member keeps its partitions until it shuts down: {}", e.getMessage());
             }
@@ -188,8 +176,8 @@ public final class Drain {
         if (time.millis() >= deadline || host.onlyAbandonedLeft()) {
             return CompletableFuture.completedFuture(false);
         }
-        if (directory.view().readyNodes().isEmpty()) {
-            threads.control().execute(() -> host.all().forEach(departure::stopForShutdown));
+        if (context.directory().view().readyNodes().isEmpty()) {
+            threads.control().execute(() -> host.all().forEach(host.stops::stopForShutdown));
         }
         return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(deadline), thread);
     }
@@ -200,7 +188,7 @@ public final class Drain {
      */
     CompletableFuture<Boolean> leave() {
         return stopped(time.millis() + ANNOUNCE_MILLIS)
-                .whenCompleteAsync((gone, failure) -> threads.control().execute(fenced::save), thread)
+                .whenCompleteAsync((gone, failure) -> threads.control().execute(unsaved::save), thread)
                 // if a child may still run here, the others must wait until this node is gone
                 .thenComposeAsync(
                         gone -> refused && gone ? announce(NodeState.ABSENT) : CompletableFuture.completedFuture(false),
@@ -217,7 +205,7 @@ public final class Drain {
 
     void stopAll() {
         threads.control()
-                .execute(() -> host.all().forEach(child -> departure.release(child.name, 0, null, true, reply -> {})));
+                .execute(() -> host.all().forEach(child -> host.stops.release(child.name, 0, null, true, reply -> {})));
     }
 
     private CompletableFuture<Boolean> stopped(long deadline) {

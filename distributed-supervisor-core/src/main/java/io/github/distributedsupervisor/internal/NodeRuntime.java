@@ -1,23 +1,20 @@
 package io.github.distributedsupervisor.internal;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Duration;
@@ -49,20 +46,16 @@ public final class NodeRuntime {
     /** By how much a drain can exceed its timeout. */
     private static final long FAREWELL_MILLIS = 10_000;
 
-    private final HazelcastInstance hazelcast;
-    private final Registry registry;
+    private final NodeContext context;
     private final NodeDirectory directory;
-    private final Transport transport;
     private final EventDispatcher events;
-    private final Threads threads;
     private final Settings settings;
-    private final QuorumGuard guard;
     private final ChildHost host;
     private final NodeParts node;
     private final Executor changes;
     private final AtomicBoolean joined = new AtomicBoolean();
     private final AtomicBoolean closed;
-    private volatile @Nullable HazelcastEvents wakeups;
+    private volatile @Nullable HazelcastEvents hazelcastEvents;
     private volatile boolean drained;
 
     /**
@@ -70,19 +63,16 @@ public final class NodeRuntime {
      *
      * @param closed set when the node is closed
      */
-    public NodeRuntime(NodeParts.Given parts, EventDispatcher events, AtomicBoolean closed) {
+    public NodeRuntime(
+            NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
+        this.context = context;
         this.closed = closed;
-        this.hazelcast = parts.hazelcast();
-        this.registry = parts.registry();
-        this.directory = parts.directory();
-        this.transport = parts.transport();
+        this.directory = context.directory();
         this.events = events;
-        this.threads = parts.threads();
-        this.settings = parts.settings();
-        this.host = parts.host();
-        this.guard = parts.guard();
-        this.node = new NodeParts(parts, this::drainAsAsked, this::undrainAsAsked);
-        this.changes = threads.ownThread("leave");
+        this.settings = context.settings();
+        this.host = host;
+        this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
+        this.changes = context.threads().ownThread("leave");
         await(node.attach(), JOIN_MILLIS);
     }
 
@@ -98,7 +88,7 @@ public final class NodeRuntime {
 
     /** Whether this node runs the child, and no other node can have taken it over. */
     boolean runs(String child) {
-        return guard.holds() && host.hosts(child);
+        return context.guard().holds() && host.hosts(child);
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
@@ -109,25 +99,25 @@ public final class NodeRuntime {
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                wakeups = new HazelcastEvents(
-                        hazelcast,
+                hazelcastEvents = new HazelcastEvents(
+                        context.hazelcast(),
                         node.loop::wake,
                         directory::askNewMembers,
-                        registry::memberLeft,
-                        threads.scheduler());
+                        context.registry()::memberLeft,
+                        context.threads().scheduler());
             }
             boolean takesChildren = takesChildren();
             if (!takesChildren) {
                 LOG.info("this node takes no children: it is not one of {}", settings.nodes());
             }
-            node.merge.listen(hazelcast);
+            node.merge.listen(context.hazelcast());
             await(node.join(takesChildren), JOIN_MILLIS);
-            if (!guard.holds()) {
+            if (!context.guard().holds()) {
                 LOG.info(
                         "this node runs no children before the {} nodes are together that min-nodes requires",
-                        guard.needed());
+                        context.guard().needed());
             }
-            await(node.restoration.first(), RESTORE_MILLIS);
+            await(node.storeRestore.first(), RESTORE_MILLIS);
         }
     }
 
@@ -160,7 +150,7 @@ public final class NodeRuntime {
     private synchronized void rest() {
         if (joined.get() && !drained) {
             Duration timeout = settings.drainTimeout();
-            giveAway(timeout, "drain", () -> node.drain.rest(timeout));
+            handOffChildren(timeout, "drain", () -> node.drain.rest(timeout));
             NodeState state = directory.state(); // it is ready again when no other node could take its children
             drained = state != NodeState.READY && state != NodeState.HANGING;
         }
@@ -217,7 +207,7 @@ public final class NodeRuntime {
 
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
     public int acceptLostNodes() {
-        int lost = guard.acceptLosses();
+        int lost = context.guard().acceptLosses();
         LOG.warn("{} lost nodes are not counted any more, because an operator accepted their loss", lost);
         directory.exchange();
         return lost;
@@ -239,7 +229,7 @@ public final class NodeRuntime {
 
     /** Describes this node for operators. */
     public NodeReport report() {
-        return node.inquiries.report(drained, registry.storeReport());
+        return node.queries.report(drained, context.registry().storeReport());
     }
 
     /** Counts the inconsistencies that lasted for several sweeps. */
@@ -257,16 +247,16 @@ public final class NodeRuntime {
         if (!joined.get() || drained) {
             return host.count() == 0;
         }
-        return giveAway(timeout, reason, () -> node.drain.run(timeout, withPartitions));
+        return handOffChildren(timeout, reason, () -> node.drain.run(timeout, withPartitions));
     }
 
-    private boolean giveAway(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
+    private boolean handOffChildren(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
         drained = true;
-        if (!hazelcast.getLifecycleService().isRunning()) {
+        if (!context.hazelcast().getLifecycleService().isRunning()) {
             LOG.warn(
                     "Hazelcast stopped before the supervisor: its {} children are stopped without a handoff",
                     host.count());
-            threads.control().execute(() -> host.all().forEach(host.fencing::stopSilently));
+            context.threads().control().execute(() -> host.all().forEach(host.fencing::stopSilently));
             return false;
         }
         await(directory.announceTermination(reason, statuses()), TERMINATION_MILLIS);
@@ -281,11 +271,11 @@ public final class NodeRuntime {
 
     private void saveRest() {
         long deadline = Time.SYSTEM.millis() + LAST_SAVES_MILLIS;
-        long unsaved = registry.storeReport().unsaved();
+        long unsaved = context.registry().storeReport().unsaved();
         try {
             while (unsaved > 0 && Time.SYSTEM.millis() < deadline) {
                 Thread.sleep(STEP_MILLIS);
-                unsaved = registry.storeReport().unsaved();
+                unsaved = context.registry().storeReport().unsaved();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -308,7 +298,7 @@ public final class NodeRuntime {
      * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
      */
     boolean hasNothingToHandOff() {
-        return host.count() == 0 || !guard.memberRuns();
+        return host.count() == 0 || !context.guard().memberRuns();
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
@@ -318,7 +308,7 @@ public final class NodeRuntime {
         }
         leave(settings.drainTimeout(), false, "close");
         closed.set(true);
-        HazelcastEvents listening = wakeups;
+        HazelcastEvents listening = hazelcastEvents;
         if (listening != null) {
             listening.close();
         }
@@ -326,9 +316,9 @@ public final class NodeRuntime {
             if (joined.get()) {
                 node.loop.close();
                 node.keeper.close();
-                node.merge.close(hazelcast);
+                node.merge.close(context.hazelcast());
             }
-            transport.detach();
+            context.transport().detach();
             events.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,11 +5,9 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.FencedStates;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Stops the children of this node when a split cluster merges and this node is on the side that joins the other one.
  * Hazelcast then clears the maps of this node, and records cannot be written. So the children stop first, and
- * {@link FencedStates} keeps their states in memory. After the merge, this node is a new member and asks for a lease
+ * {@link UnsavedStates} keeps their states in memory. After the merge, this node is a new member and asks for a lease
  * again.
  */
 public final class SplitMerge implements LifecycleListener {
@@ -30,27 +28,17 @@ public final class SplitMerge implements LifecycleListener {
     private static final Logger LOG = LoggerFactory.getLogger(SplitMerge.class);
     private static final long STOP_MILLIS = 5_000;
 
+    private final NodeContext context;
     private final ChildHost host;
-    private final FencedStates fenced;
-    private final NodeDirectory directory;
-    private final QuorumGuard guard;
+    private final UnsavedStates unsaved;
     private final LeaseKeeper keeper;
-    private final Threads threads;
     private @Nullable UUID registration;
 
-    SplitMerge(
-            ChildHost host,
-            FencedStates fenced,
-            NodeDirectory directory,
-            QuorumGuard guard,
-            LeaseKeeper keeper,
-            Threads threads) {
+    SplitMerge(NodeContext context, ChildHost host, UnsavedStates unsaved, LeaseKeeper keeper) {
+        this.context = context;
         this.host = host;
-        this.fenced = fenced;
-        this.directory = directory;
-        this.guard = guard;
+        this.unsaved = unsaved;
         this.keeper = keeper;
-        this.threads = threads;
     }
 
     void listen(HazelcastInstance hazelcast) {
@@ -92,10 +80,13 @@ public final class SplitMerge implements LifecycleListener {
     /** Stops all children of this node and keeps their states in memory. Completes when all have stopped. */
     public CompletableFuture<@Nullable Void> stopChildren() {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        threads.control()
+        context.threads()
+                .control()
                 .execute(() -> host.fencing
-                        .begin(fenced::keep)
-                        .whenCompleteAsync((done, failure) -> ended.complete(null), threads.control()));
+                        .begin(unsaved::keep)
+                        .whenCompleteAsync(
+                                (done, failure) -> ended.complete(null),
+                                context.threads().control()));
         return ended;
     }
 
@@ -111,8 +102,8 @@ public final class SplitMerge implements LifecycleListener {
 
     /** Announces this node again and asks for a lease. Called after a merge, even if it failed. */
     public void goOn() {
-        guard.moved();
-        directory.announceNewId();
+        context.guard().moved();
+        context.directory().announceNewId();
         keeper.resume();
     }
 }

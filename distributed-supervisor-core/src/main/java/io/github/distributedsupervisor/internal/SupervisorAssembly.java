@@ -1,16 +1,10 @@
 package io.github.distributedsupervisor.internal;
 
-import com.hazelcast.config.AdvancedNetworkConfig;
-import com.hazelcast.config.Config;
-import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
-import io.github.distributedsupervisor.exception.UnfitHazelcastException;
-import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
@@ -18,6 +12,7 @@ import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
@@ -59,7 +54,6 @@ import org.slf4j.LoggerFactory;
 public final class SupervisorAssembly {
 
     private static final Logger LOG = LoggerFactory.getLogger(SupervisorAssembly.class);
-    private static final String FAIL_ON_INDETERMINATE = "hazelcast.operation.fail.on.indeterminate.state";
 
     private SupervisorAssembly() {}
 
@@ -95,7 +89,7 @@ public final class SupervisorAssembly {
         MessageCodec codec = plan.codec();
         Settings settings = plan.settings();
         SizeLimits limits = settings.sizeLimits();
-        checkFit(hazelcast);
+        HazelcastChecks.check(hazelcast);
         // created before the threads, because it can throw an exception
         ChildTypes types =
                 new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
@@ -114,7 +108,7 @@ public final class SupervisorAssembly {
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
         Registry registry = new Registry(
-                new Registry.Place(hazelcast, name, settings.backupCount(), plan.store(), threads.store()),
+                new Registry.Place(hazelcast, name, settings.backupCount(), plan.store(), threads.store(), time),
                 threads.control(),
                 threads.scheduler(),
                 closed::get);
@@ -161,6 +155,7 @@ public final class SupervisorAssembly {
                 guard::holds);
         ChildHost host = new ChildHost(new ChildHost.Parts(
                 registry,
+                transport::control,
                 (record, mailbox) -> {
                     InstanceMaker maker =
                             watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));
@@ -169,9 +164,8 @@ public final class SupervisorAssembly {
                 events,
                 threads,
                 time,
-                settings));
-        directory.countsChildrenBy(host::count);
-        directory.onGone(host::forgetSender);
+                new ChildHost.Limits(settings)));
+
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 registry,
@@ -181,8 +175,9 @@ public final class SupervisorAssembly {
                 child -> Objects.requireNonNull(supervisor.get()).wake(child));
         Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
         NodeRuntime node = new NodeRuntime(
-                new NodeParts.Given(
-                        hazelcast, directory, transport, registry, host, types, threads, guard, time, settings),
+                new NodeContext(hazelcast, directory, registry, transport, threads, guard, time, settings),
+                host,
+                types,
                 events,
                 closed);
         watch.attach(node.leaseThread());
@@ -272,75 +267,5 @@ public final class SupervisorAssembly {
                         settings.mailboxCapacity(), settings.maxInFlight(), new SharedSpace(settings.messageMemory())));
         directory.onEmptied(channels::avoid);
         return channels;
-    }
-
-    private static void checkFit(HazelcastInstance hazelcast) {
-        refuseUnfit(hazelcast);
-        warnOfFailingMerges(hazelcast);
-        warnOfOpenDoors(hazelcast.getConfig());
-        warnOfEndpoint(hazelcast);
-    }
-
-    private static void refuseUnfit(HazelcastInstance hazelcast) {
-        boolean lite;
-        try {
-            lite = hazelcast.getCluster().getLocalMember().isLiteMember();
-        } catch (UnsupportedOperationException e) {
-            throw new UnfitHazelcastException(
-                    Reason.CLIENT,
-                    "a supervisor needs a Hazelcast member, but '" + hazelcast.getName()
-                            + "' is a client; create it with Hazelcast.newHazelcastInstance");
-        }
-        if (lite) {
-            throw new UnfitHazelcastException(
-                    Reason.LITE_MEMBER,
-                    "a supervisor needs a data member, but '" + hazelcast.getName()
-                            + "' is a lite member; remove liteMember from its configuration");
-        }
-    }
-
-    private static void warnOfOpenDoors(Config config) {
-        if (config.getSerializationConfig().getJavaSerializationFilterConfig() == null) {
-            LOG.warn(
-                    "Hazelcast has no filter for Java serialization, so whoever reaches its port can create objects of any"
-                            + " class; use RecommendedHazelcastSettings.restrictJavaSerialization(config) or configure"
-                            + " your own filter");
-        }
-        if (config.getClusterName().equals(Config.DEFAULT_CLUSTER_NAME)) {
-            LOG.warn(
-                    "the cluster has the default name '{}', so this member may join the cluster of another application;"
-                            + " set a cluster name in the Hazelcast configuration",
-                    Config.DEFAULT_CLUSTER_NAME);
-        }
-    }
-
-    private static void warnOfEndpoint(HazelcastInstance hazelcast) {
-        AdvancedNetworkConfig network = hazelcast.getConfig().getAdvancedNetworkConfig();
-        EndpointConfig members = network.getEndpointConfigs().get(EndpointQualifier.MEMBER);
-        if (!network.isEnabled()) {
-            LOG.warn(
-                    "members and clients share one endpoint of Hazelcast instance '{}': when one member hangs,"
-                            + " Hazelcast may also remove healthy members; use"
-                            + " RecommendedHazelcastSettings.membersOnly(config) before you create the instance, or"
-                            + " configure an advanced network yourself",
-                    hazelcast.getName());
-        } else if (members != null && members.getSocketConnectTimeoutSeconds() == 0) {
-            LOG.warn(
-                    "the member endpoint of Hazelcast instance '{}' has no connect timeout: after a network split, the"
-                            + " two sides may need as long as the split lasted to find each other; set a connect timeout,"
-                            + " for example 10 s",
-                    hazelcast.getName());
-        }
-    }
-
-    private static void warnOfFailingMerges(HazelcastInstance hazelcast) {
-        String value = hazelcast.getConfig().getProperty(FAIL_ON_INDETERMINATE);
-        if (Boolean.parseBoolean(value == null ? System.getProperty(FAIL_ON_INDETERMINATE) : value)) {
-            LOG.warn(
-                    "{} is true on Hazelcast instance '{}'. One late backup then ends the merge after a network split, and"
-                            + " children of the smaller side can be lost. Remove the property; the supervisor does not need it",
-                    FAIL_ON_INDETERMINATE,
-                    hazelcast.getName());
-        }
     }
 }

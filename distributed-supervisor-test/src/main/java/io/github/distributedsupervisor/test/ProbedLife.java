@@ -1,35 +1,39 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
-import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
-import io.github.distributedsupervisor.internal.child.Delivery;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
-import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.Payload;
-import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
-import io.github.distributedsupervisor.internal.records.RestartHistory;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -43,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -50,43 +55,40 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one child on the thread of a test, as a supervisor would. This one class replaces the host, the record and the
- * callers of the child, because they share its state.
+ * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest of the cluster: it keeps the record, claims the child, and sends messages.
  */
-final class ProbedLife implements ProcessOwner, InstanceMaker {
+final class ProbedLife implements Records, InstanceMaker {
 
-    private static final int MAILBOX = 10_000;
     private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
+    private static final Duration NEVER = Duration.ofDays(36_500);
+
+    private static final ChildHost.Limits LIMITS = new ChildHost.Limits(
+            DistributedSupervisorBuilder.DEFAULT_MAILBOX_CAPACITY,
+            SharedSpace.ENDLESS.limit(),
+            RestartBackOff.DEFAULT,
+            DistributedSupervisorBuilder.DEFAULT_SWEEP_INTERVAL,
+            DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT,
+            DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT,
+            false);
 
     private final ChildSpec spec;
     private final ChildFactory factory;
     private final HandTime time = new HandTime();
     private final TestThread thread = new TestThread();
     private final MessageCodec codec;
-    private final ProcessServices services;
-    private final ProbedRuns runs;
-    private Mailbox mailbox = new Mailbox(MAILBOX);
-    private RestartHistory history = RestartHistory.NONE;
-    private ChildProcess process;
+    private final ChildHost host;
+    private ChildRecord record;
     private @Nullable Child child;
-    private byte @Nullable [] state;
-    private @Nullable ChildStatus status;
     private @Nullable StopReason stopReason;
     private @Nullable Throwable failure;
-    private long incarnation;
+    /** The number of the next message. Each claim creates a new mailbox, which begins with 0. */
     private long sequence;
-    /** When the child became ready for messages; negative when it is not. */
-    private long openedMillis = -1;
-
-    private long touchedMillis;
-    private long restartAtMillis;
-    private boolean established;
 
     ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         this.spec = spec;
         this.factory = factory;
         this.codec = new ForyMessageCodec(type.getClassLoader(), Set.of(type.getPackageName()));
-        this.services = new ProcessServices(
+        ProcessServices services = new ProcessServices(
                 thread,
                 time,
                 codec,
@@ -102,27 +104,61 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
                 "",
                 null,
                 () -> true);
-        this.runs = new ProbedRuns(this, time, spec);
-        this.process = newProcess();
+        this.host = new Host(new ChildHost.Parts(
+                this,
+                (node, request) -> {},
+                (claimed, mailbox) -> new ChildProcess(name(), claimed.incarnation(), mailbox, services, this),
+                new EventDispatcher(List.of(), Thread::new),
+                time,
+                time,
+                LIMITS));
+        StoredSpec stored = StoredSpec.of(spec, name(), new byte[0], RestartIntensity.DEFAULT);
+        long now = time.epochMillis();
+        this.record = ChildRecord.create(RunPlanner.begin(stored, now), null, NODE.id(), UUID.randomUUID(), now);
     }
 
-    private ChildProcess newProcess() {
-        incarnation = Math.max(incarnation + 1, time.epochMillis());
-        return new ChildProcess(name(), incarnation, mailbox, services, this);
+    /** Notes the failures of the child, and how it ended by itself. */
+    private final class Host extends ChildHost {
+
+        Host(Parts parts) {
+            super(parts);
+        }
+
+        @Override
+        public void failedToStart(RunningChild process, Throwable thrown) {
+            failure = thrown;
+            super.failedToStart(process, thrown);
+        }
+
+        @Override
+        public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
+            stopReason = reason;
+            failure = thrown == null ? failure : thrown;
+            super.ended(process, reason, thrown);
+        }
+
+        @Override
+        public void stateNotCaptured(RunningChild process, String why) {
+            failure = new IllegalStateException("the state cannot be captured: " + why);
+        }
+
+        @Override
+        public void stateUnreadable(RunningChild process, String why) {
+            failure = new IllegalStateException("the state cannot be restored: " + why);
+        }
     }
 
     void begin() {
-        status = ChildStatus.STARTING;
-        process.start(state, Shutdown.infinity(), this);
+        host.begin(record, StartReason.FIRST, reply -> {});
         thread.runAll();
-        if (!established) {
+        if (!record.established()) {
             Throwable thrown = Objects.requireNonNull(failure);
             if (thrown instanceof ChildDeclinedException declined) {
                 throw declined;
             }
             throw new ChildStartException(
                     "child '" + name() + "' failed to start: " + FailureText.summaryOf(thrown),
-                    FailureText.failureOf(thrown, incarnation, time.epochMillis()));
+                    record.history().lastFailure());
         }
     }
 
@@ -145,101 +181,35 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
     }
 
     @Override
-    public void started(RunningChild started) {
-        established = true;
-        status = ChildStatus.RUNNING;
-        openedMillis = time.millis();
-        touchedMillis = openedMillis;
-        started.open();
-        runs.setAlarm();
+    public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
+        record = update;
+        if (update.phase() == Phase.PASSIVE) {
+            stopReason = StopReason.PASSIVATED;
+            PlannedRun next = RunPlanner.first(update.spec());
+            if (next != null) {
+                time.schedule(() -> wakeIfStill(update), next.next() - time.epochMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+        return CompletableFuture.completedFuture(Outcome.of(true, record));
     }
 
     @Override
-    public void failedToStart(RunningChild failed, Throwable thrown) {
-        failure = thrown;
-        if (thrown instanceof ChildDeclinedException) {
-            end();
-        } else if (established
-                && (spec.restart() != Restart.TEMPORARY || thrown instanceof ChildStateUnreadableException)) {
-            restart(thrown);
-        } else {
-            end();
+    public CompletableFuture<Boolean> saveLast(ChildRecord last) {
+        return CompletableFuture.failedFuture(new IllegalStateException("no store"));
+    }
+
+    private void wakeIfStill(ChildRecord seen) {
+        if (record == seen && record.phase() == Phase.PASSIVE) {
+            record = record.resumed(null, time.epochMillis());
+            claim(StartReason.WAKE);
         }
     }
 
-    @Override
-    public void ended(RunningChild ended, StopReason reason, @Nullable Throwable thrown) {
-        stopReason = reason;
-        if (thrown != null) {
-            failure = thrown;
-        }
-        if (RestartDelay.isRestarted(spec.restart(), reason)) {
-            restart(thrown);
-        } else {
-            end();
-        }
-    }
-
-    private void restart(@Nullable Throwable thrown) {
-        long ranMillis = openedMillis < 0 ? 0 : time.millis() - openedMillis;
-        openedMillis = -1;
-        int failures = RestartDelay.failuresAfter(RestartBackOff.DEFAULT, history.failures(), ranMillis);
-        RestartIntensity intensity = spec.intensity().orElse(RestartIntensity.DEFAULT);
-        history = history.restarted(
-                failures,
-                thrown == null ? null : FailureText.failureOf(thrown, incarnation, time.epochMillis()),
-                intensity,
-                time.epochMillis());
-        if (history.exceeds(intensity)) {
-            status = ChildStatus.QUARANTINED;
-            mailbox.seal(null);
-            return;
-        }
-        status = ChildStatus.RESTARTING;
-        process = newProcess();
-        ChildProcess next = process;
-        long delay = RestartDelay.millis(RestartBackOff.DEFAULT, name(), failures);
-        restartAtMillis = time.millis() + delay;
-        if (delay == 0) {
-            next.start(state, Shutdown.infinity(), this);
-        } else {
-            time.schedule(() -> next.start(state, Shutdown.infinity(), this), delay, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void end() {
-        status = null;
-        mailbox.seal(null);
-    }
-
-    @Override
-    public void abandoned(RunningChild given) {}
-
-    @Override
-    public CompletableFuture<Checkpoint> checkpoint(RunningChild checkpointed, byte[] newState) {
-        state = newState;
-        return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
-    }
-
-    @Override
-    public CompletableFuture<Checkpoint> remind(RunningChild reminded, String reminder, @Nullable Long due) {
-        runs.remind(reminder, due);
-        return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
-    }
-
-    @Override
-    public Map<String, Long> reminders(RunningChild reminded) {
-        return runs.reminders();
-    }
-
-    @Override
-    public void stateNotCaptured(RunningChild captured, String why) {
-        failure = new IllegalStateException("the state cannot be captured: " + why);
-    }
-
-    @Override
-    public void stateUnreadable(RunningChild unread, String why) {
-        failure = new IllegalStateException("the state cannot be restored: " + why);
+    private void claim(StartReason reason) {
+        sequence = 0;
+        record = record.claimedBy(NODE.id(), time.epochMillis());
+        host.begin(record, reason, reply -> {});
+        thread.runAll();
     }
 
     CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message) {
@@ -261,7 +231,7 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
     Object call(Envelope.Kind kind, Object message) {
         CompletableFuture<@Nullable Object> answer = ask(kind, message);
         if (!answer.isDone()) {
-            throw new IllegalStateException("child '" + name() + "', which is " + status
+            throw new IllegalStateException("child '" + name() + "', which is " + status()
                     + ", has not answered: use callAsync, then let time pass or complete what it waits for");
         }
         try {
@@ -279,74 +249,52 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
     }
 
     private void deliver(Envelope.Kind kind, Object message, Consumer<Reply> replyTo) {
-        if (status == null) {
+        if (!record.live()) {
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
         }
-        if (status == ChildStatus.QUARANTINED) {
+        if (record.phase() == Phase.QUARANTINED) {
             throw new ChildUnavailableException("child '" + name() + "' is in quarantine");
         }
-        if (status == ChildStatus.PASSIVE) {
-            again();
-        }
-        touchedMillis = time.millis();
+        wakeIfStill(record);
         Payload payload = Payload.ofBytes(codec.encode(message));
-        Envelope envelope =
-                new Envelope(name(), kind, payload, Long.MAX_VALUE, List.of(), "test", 0, sequence++, Map.of());
-        mailbox.offer(new Delivery(envelope, Long.MAX_VALUE, replyTo));
+        host.deliver(
+                new Envelope(name(), kind, payload, NEVER.toMillis(), List.of(), "test", 0, sequence++, Map.of()),
+                replyTo);
         thread.runAll();
     }
 
     void advance(Duration duration) {
         thread.runAll();
         time.pass(duration, thread::runAll);
-        boolean idle = spec.passivateAfter().isPresent()
-                && status == ChildStatus.RUNNING
-                && time.millis() - touchedMillis >= spec.passivateAfter().get().toMillis()
-                && mailbox.size() == 0
-                && !process.hasTimers()
-                && !process.awaitsAnswer();
-        if (idle) {
-            stop(StopReason.PASSIVATED, ChildStatus.PASSIVE);
-        }
+        host.stops.passivateIdle();
+        thread.runAll();
     }
 
     void move() {
-        stop(StopReason.HANDOFF, ChildStatus.MOVING);
-        again();
+        stop(StopReason.HANDOFF, () -> host.stops.release(name(), 0, "another", true, reply -> {}));
+        if (record.live()) {
+            claim(StartReason.HANDOFF);
+        }
     }
 
     void terminate() {
-        stop(StopReason.TERMINATED, null);
+        stop(StopReason.TERMINATED, () -> host.stops.terminate(name(), null, 0, reply -> {}));
     }
 
-    private void stop(StopReason reason, @Nullable ChildStatus next) {
-        if (status != ChildStatus.RUNNING) {
-            throw new IllegalStateException("child '" + name() + "' does not run, but is " + status);
+    private void stop(StopReason reason, Runnable stop) {
+        if (record.phase() != Phase.RUNNING) {
+            throw notRunning();
         }
-        mailbox.seal(null);
-        CompletableFuture<Stopped> stopped = process.stop(reason, true, spec.shutdown(), null);
+        stop.run();
         thread.runAll();
-        if (!stopped.isDone()) {
+        if (host.count() > 0) {
             throw new IllegalStateException("child '" + name() + "' cannot stop yet, because it waits for an answer");
         }
-        byte[] captured = Objects.requireNonNull(stopped.getNow(null)).state();
-        state = captured == null ? state : captured;
         stopReason = reason;
-        openedMillis = -1;
-        status = next;
     }
 
-    void again() {
-        mailbox = new Mailbox(MAILBOX);
-        sequence = 0;
-        process = newProcess();
-        status = ChildStatus.STARTING;
-        process.start(state, Shutdown.infinity(), this);
-        thread.runAll();
-    }
-
-    RunningChild process() {
-        return process;
+    private IllegalStateException notRunning() {
+        return new IllegalStateException("child '" + name() + "' does not run, but is " + status());
     }
 
     String name() {
@@ -355,24 +303,26 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
 
     Child child() {
         if (child == null) {
-            throw new IllegalStateException("child '" + name() + "' does not run, but is " + status);
+            throw notRunning();
         }
         return child;
     }
 
     @Nullable
     ChildStatus status() {
-        return status;
+        return record.live() ? ChildDescriptions.statusOf(record) : null;
     }
 
     Optional<Duration> restartsIn() {
-        return status == ChildStatus.RESTARTING
-                ? Optional.of(Duration.ofMillis(restartAtMillis - time.millis()))
+        long delay = RestartDelay.millis(
+                RestartBackOff.DEFAULT, name(), record.history().failures());
+        return record.phase() == Phase.RESTARTING
+                ? Optional.of(Duration.ofMillis(record.changedAt() + delay - time.epochMillis()))
                 : Optional.empty();
     }
 
     int restarts() {
-        return history.restarts();
+        return record.history().restarts();
     }
 
     @Nullable
@@ -386,6 +336,6 @@ final class ProbedLife implements ProcessOwner, InstanceMaker {
     }
 
     long incarnation() {
-        return incarnation;
+        return record.incarnation();
     }
 }

@@ -90,17 +90,11 @@ public final class LeaseKeeper {
      * @param onHeld lets the children of this node run, again or for the first time
      * @param thread used only by this class
      */
-    public LeaseKeeper(
-            NodeDirectory directory,
-            Transport transport,
-            QuorumGuard guard,
-            Duration length,
-            Runnable onLost,
-            Runnable onHeld,
-            ScheduledExecutorService thread) {
-        this.directory = directory;
-        this.transport = transport;
-        this.guard = guard;
+    public LeaseKeeper(NodeContext context, Runnable onLost, Runnable onHeld, ScheduledExecutorService thread) {
+        Duration length = context.settings().lease();
+        this.directory = context.directory();
+        this.transport = context.transport();
+        this.guard = context.guard();
         this.formerPeers = new FormerPeers(transport);
         this.lease = guard.lease();
         this.time = lease.time();
@@ -223,7 +217,7 @@ public final class LeaseKeeper {
     private boolean failed(Throwable thrown) {
         FatalError.survived(LOG, "keeping the lease", thrown);
         try {
-            raiseFence();
+            beginGracePeriod();
             if (!lease.holds() && gracePeriod.outOfPatience(time.millis())) {
                 stopChildren("it cannot keep its lease");
             }
@@ -235,7 +229,7 @@ public final class LeaseKeeper {
 
     private void round(boolean eager, Lease.Moment asked) {
         if (!lease.memberRuns()) {
-            raiseFence();
+            beginGracePeriod();
             stopChildren("its Hazelcast member has ended");
         } else if (!eager) {
             renew(asked);
@@ -349,12 +343,12 @@ public final class LeaseKeeper {
             recovered();
             return;
         }
-        raiseFence();
+        beginGracePeriod();
         boolean outOfPatience = gracePeriod.outOfPatience(time.millis());
         if (guard.quorum().isOn()) {
             askAgain(outOfPatience);
         } else {
-            askWhoeverWasThere(lease.now());
+            askFormerPeers(lease.now());
         }
         boolean tooFew = !guard.isQuorum(guard.present().size()); // then there is no reason to wait for answers
         if ((refused || tooFew || outOfPatience) && !lease.holds()) {
@@ -375,7 +369,7 @@ public final class LeaseKeeper {
         }
     }
 
-    private void raiseFence() {
+    private void beginGracePeriod() {
         if (!lease.holds() && gracePeriod.begin(time.millis()) && gracePeriod.everHeld()) {
             LOG.warn(
                     "this node has lost its lease: its children handle no messages until other nodes confirm it again");
@@ -409,7 +403,7 @@ public final class LeaseKeeper {
      * removed it, and it cannot notice this by itself. So it asks the nodes that have confirmed it before whether it is
      * still a member of their cluster. If none of them answers, this node continues.
      */
-    private void askWhoeverWasThere(Lease.Moment asked) {
+    private void askFormerPeers(Lease.Moment asked) {
         boolean nobodyAnswers = gracePeriod.outOfPatience(time.millis()) && !refusedLately();
         if (formerPeers.isEmpty() || nobodyAnswers) {
             confirmed(asked);

@@ -1,8 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.PeerRequests;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
@@ -11,11 +10,9 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.Departure;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -27,8 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,15 +36,12 @@ public final class ActionRunner {
     private static final long ANSWER_MILLIS = 10_000;
     private static final Consumer<NodeReply> NOBODY = reply -> {};
 
-    private final Registry registry;
-    private final NodeDirectory directory;
+    private final NodeContext context;
     private final ChildHost host;
     private final Coordinator coordinator;
-    private final Revival revival;
+    private final Claims claims;
     private final RecordRepair repair;
-    private final Departure departure;
     private final PoisonRecords poisonRecords;
-    private final PeerRequests requests;
     private final QuorumGuard guard;
     private final long answerMillis;
     private final Threads threads;
@@ -61,29 +53,22 @@ public final class ActionRunner {
     private volatile Runnable wake = () -> {};
 
     public ActionRunner(
-            Registry registry,
-            NodeDirectory directory,
+            NodeContext context,
             ChildHost host,
             Coordinator coordinator,
-            Revival revival,
+            Claims claims,
             RecordRepair repair,
-            Departure departure,
-            PoisonRecords poisonRecords,
-            PeerRequests requests,
-            QuorumGuard guard) {
-        this.registry = registry;
-        this.directory = directory;
+            PoisonRecords poisonRecords) {
+        this.context = context;
         this.host = host;
         this.coordinator = coordinator;
-        this.revival = revival;
+        this.claims = claims;
         this.repair = repair;
-        this.departure = departure;
         this.poisonRecords = poisonRecords;
-        this.requests = requests;
-        this.guard = guard;
+        this.guard = context.guard();
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
-        this.threads = requests.threads();
-        this.waiting = new WaitingMoves(registry::read, threads);
+        this.threads = context.threads();
+        this.waiting = new WaitingMoves(context.registry()::read, threads);
     }
 
     public void wakes(Runnable newWake) {
@@ -129,37 +114,29 @@ public final class ActionRunner {
     }
 
     void passivateIdle() {
-        threads.control().execute(departure::passivateIdle);
-    }
-
-    void later(long millis, Runnable action) {
-        try {
-            threads.scheduler().schedule(action, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("closed", e);
-        }
+        threads.control().execute(host.stops::passivateIdle);
     }
 
     void run(List<Action> actions, ReconcileInput input) {
         ClusterView view = input.view();
         if (threads.controlHangs()) {
-            giveUpWhatHasNotBegun(actions);
+            handOffUnstarted(actions);
             return;
         }
         List<String> names = Reconciler.waitingToMove(input, actions);
         ReconcileInput.Limits limits = input.limits();
         mostMoves = limits.maxConcurrentMoves();
         threads.control().execute(() -> waiting.replace(names, record -> decideAgain(record, limits)));
-        List<Action.Assign> orphans = new ArrayList<>();
+        List<Action.Assign> unhosted = new ArrayList<>();
         for (Action action : actions) {
             if (action instanceof Action.Assign assign && assign.hostDied()) {
-                orphans.add(assign);
+                unhosted.add(assign);
             } else {
                 threads.control().execute(() -> run(action));
             }
         }
-        if (!orphans.isEmpty() || !guard.isClear(view.members())) {
-            askThenAssign(orphans, view);
+        if (!unhosted.isEmpty() || !guard.isClear(view.members())) {
+            askThenAssign(unhosted, view);
         }
     }
 
@@ -167,13 +144,14 @@ public final class ActionRunner {
         if (!guard.holds() || moving.contains(record.name())) {
             return List.of();
         }
-        return Reconciler.decide(ReconcileInput.about(record, directory.view(), host.time.epochMillis(), limits));
+        return Reconciler.decide(
+                ReconcileInput.about(record, context.directory().view(), host.time.epochMillis(), limits));
     }
 
-    private void giveUpWhatHasNotBegun(List<Action> actions) {
+    private void handOffUnstarted(List<Action> actions) {
         for (Action action : actions) {
-            if (action instanceof Action.HandOff vacate) {
-                repair.vacate(vacate.record());
+            if (action instanceof Action.HandOff handOff) {
+                repair.handOff(handOff.record());
             }
         }
     }
@@ -183,7 +161,7 @@ public final class ActionRunner {
             assign(assign);
         } else if (action instanceof Action.StartAnew startAnew) {
             if (host.find(action.name()) == null) {
-                coordinator.claim(startAnew.record(), StartReason.FAILOVER, NOBODY);
+                claims.claim(startAnew.record(), StartReason.FAILOVER, NOBODY);
             }
         } else if (action instanceof Action.RequestRelease request) {
             requestRelease(request);
@@ -193,18 +171,18 @@ public final class ActionRunner {
             repair.continueAs(merged.record());
         } else if (action instanceof Action.RewriteRecord rewrite) {
             repair.rewriteRecord(rewrite.name(), rewrite.incarnation());
-        } else if (action instanceof Action.HandOff vacate) {
-            repair.vacate(vacate.record());
+        } else if (action instanceof Action.HandOff handOff) {
+            repair.handOff(handOff.record());
         } else if (action instanceof Action.Suspect suspect) {
             poisonRecords.suspect(suspect, wake);
         } else if (action instanceof Action.Quarantine quarantine) {
             poisonRecords.quarantine(quarantine.record());
         } else if (action instanceof Action.Wake sleeping) {
-            revival.wakeForRun(sleeping.name());
+            coordinator.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
-            coordinator.remove(remove.record());
+            claims.remove(remove.record());
         } else if (action instanceof Action.Forget forget) {
-            registry.purge(forget.record());
+            context.registry().purge(forget.record());
         }
     }
 
@@ -214,17 +192,17 @@ public final class ActionRunner {
      * writes the record again by itself.
      *
      * <p>Nothing is assigned until the nodes that answered are a quorum, and none of them knows a lost node that could
-     * still run children. If {@code orphans} is empty, this only finds out whether this node may create and claim
+     * still run children. If {@code unhosted} is empty, this only finds out whether this node may create and claim
      * children again.
      */
-    private void askThenAssign(List<Action.Assign> orphans, ClusterView view) {
+    private void askThenAssign(List<Action.Assign> unhosted, ClusterView view) {
         Map<String, Long> names = new HashMap<>();
-        orphans.forEach(orphan -> names.put(orphan.name(), orphan.record().incarnation()));
+        unhosted.forEach(child -> names.put(child.name(), child.record().incarnation()));
         long askedAt = host.time.millis();
         List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
         for (String node : view.states().keySet()) {
             if (!node.equals(view.self()) && view.stateOf(node) != NodeState.ABSENT) {
-                answers.add(requests.answer(node, NodeRequest.askTakeover(names, view.members()), answerMillis));
+                answers.add(context.peers().answer(node, NodeRequest.askTakeover(names, view.members()), answerMillis));
             }
         }
         CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
@@ -233,8 +211,8 @@ public final class ActionRunner {
                             boolean late = host.time.millis() - askedAt > answerMillis; // their promises may be over
                             if (failure != null || late || answers.stream().anyMatch(ActionRunner::isMissing)) {
                                 // a node did not answer: claim nothing until it answers or is no longer a member
-                                LOG.debug("cannot ask all nodes about {} children yet", orphans.size(), failure);
-                                later(100, wake);
+                                LOG.debug("cannot ask all nodes about {} children yet", unhosted.size(), failure);
+                                threads.after(100, wake);
                                 return;
                             }
                             Set<String> running = new HashSet<>(running(names).keySet());
@@ -248,20 +226,20 @@ public final class ActionRunner {
                                 return; // no retry: without a quorum, this node loses its lease too
                             }
                             if (holdMillis > 0) {
-                                later(holdMillis, wake);
+                                threads.after(holdMillis, wake);
                                 return;
                             }
                             if (!guard.isClear(view.members())) {
                                 guard.cleared(view.members());
                                 wake.run();
                             }
-                            for (Action.Assign orphan : orphans) {
-                                if (!running.contains(orphan.name())) {
-                                    assign(orphan);
+                            for (Action.Assign child : unhosted) {
+                                if (!running.contains(child.name())) {
+                                    assign(child);
                                 }
                             }
                             if (!running.isEmpty()) {
-                                later(500, wake); // an older instance may still be stopping
+                                threads.after(500, wake); // an older instance may still be stopping
                             }
                         },
                         threads.control());
@@ -278,7 +256,7 @@ public final class ActionRunner {
     Map<String, Long> running(Map<String, Long> names) {
         Map<String, Long> running = new HashMap<>();
         names.forEach((name, incarnation) -> {
-            boolean claimed = coordinator.claims(name); // must be first: the child of a finished claim is found below
+            boolean claimed = claims.isOpen(name); // must be first: the child of a finished claim is found below
             HostedChild child = host.find(name);
             long here = child == null ? 0 : child.record.incarnation();
             if (claimed || here > incarnation || (child != null && !child.abandoned)) {
@@ -293,21 +271,21 @@ public final class ActionRunner {
         if (!claiming.add(name)) {
             return;
         }
-        boolean alone = host.firstChild.comesAlone(host.time.millis());
+        boolean alone = host.coldStart.comesAlone(host.time.millis());
         Consumer<NodeReply> done = reply -> {
             claiming.remove(name);
             if (reply.status() == NodeReply.Status.RETRY) {
-                later(100, wake);
+                threads.after(100, wake);
             } else if (alone) {
                 wake.run(); // the other children waited for this one
             }
         };
         ChildRecord record = assign.record();
-        if (assign.hostDied() && assign.node().equals(directory.self())) {
+        if (assign.hostDied() && assign.node().equals(context.directory().self())) {
             CoordinatedRecords.goOn(
-                    () -> coordinator.claimIfFree(record, record.incarnation(), reasonOf(assign), done), done);
+                    () -> claims.claimIfFree(record, record.incarnation(), reasonOf(assign), done), done);
         } else {
-            coordinator.claimAt(assign.node(), name, record.incarnation(), reasonOf(assign), done);
+            claims.claimAt(assign.node(), name, record.incarnation(), reasonOf(assign), done);
         }
     }
 
@@ -326,7 +304,7 @@ public final class ActionRunner {
         Consumer<NodeReply> done = reply -> {
             if (reply.status() == NodeReply.Status.RETRY) {
                 moving.remove(record.name());
-                later(500, wake);
+                threads.after(500, wake);
             } else {
                 waiting.after(record.name(), next -> moveEnded(record.name(), next));
             }
@@ -336,11 +314,14 @@ public final class ActionRunner {
 
     private void release(Action.RequestRelease request, Consumer<NodeReply> done) {
         ChildRecord record = request.record();
-        if (request.host().equals(directory.self())) {
-            departure.release(record.name(), record.incarnation(), request.target(), leaving(), done);
+        if (request.host().equals(context.directory().self())) {
+            host.stops.release(record.name(), record.incarnation(), request.target(), leaving(), done);
         } else {
-            requests.ask(
-                    request.host(), NodeRequest.release(record.name(), record.incarnation(), request.target()), done);
+            context.peers()
+                    .ask(
+                            request.host(),
+                            NodeRequest.release(record.name(), record.incarnation(), request.target()),
+                            done);
         }
     }
 
@@ -355,6 +336,6 @@ public final class ActionRunner {
     }
 
     private boolean leaving() {
-        return directory.state() != NodeState.READY;
+        return context.directory().state() != NodeState.READY;
     }
 }

@@ -1,14 +1,12 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeLoss;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.Listing;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -50,31 +48,18 @@ public final class ChildQueries {
     private static final long COMPARISON_BYTES = 32 << 20;
     private static final long ENTRY_BYTES = 100;
 
+    private final NodeContext context;
     private final ChildHost host;
     private final ChildTypes types;
-    private final NodeDirectory directory;
-    private final QuorumGuard guard;
     private final ChildDifferences childDifferences;
-    private final Supplier<PartitionReplicas> replicas;
-    private final Threads threads;
     private final ProcessLoad load = new ProcessLoad();
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    public ChildQueries(
-            ChildHost host,
-            ChildTypes types,
-            NodeDirectory directory,
-            QuorumGuard guard,
-            ChildDifferences childDifferences,
-            Supplier<PartitionReplicas> replicas,
-            Threads threads) {
+    public ChildQueries(NodeContext context, ChildHost host, ChildTypes types, ChildDifferences childDifferences) {
+        this.context = context;
         this.host = host;
         this.types = types;
-        this.directory = directory;
-        this.guard = guard;
         this.childDifferences = childDifferences;
-        this.replicas = replicas;
-        this.threads = threads;
     }
 
     /**
@@ -89,7 +74,7 @@ public final class ChildQueries {
             return;
         }
         Executor counting = task -> {
-            threads.audits().execute(() -> {
+            context.threads().audits().execute(() -> {
                 waitingBytes.addAndGet(-bytes);
                 task.run();
             });
@@ -119,7 +104,7 @@ public final class ChildQueries {
     boolean answer(NodeRequest request, Consumer<NodeReply> replyTo) {
         switch (request.kind()) {
             case LIST, COUNT, INSPECT, IF_LOST -> {
-                answerOn(threads.queries(), () -> answerTo(request), replyTo);
+                answerOn(context.threads().queries(), () -> answerTo(request), replyTo);
                 return true;
             }
             default -> {
@@ -159,7 +144,11 @@ public final class ChildQueries {
     private NodeReply ifLost() {
         List<ChildRecord> children = host.records();
         Map<String, String> nodes = NodeLoss.newNodes(
-                directory.self(), children, directory.view(), replicas.get()::of, directory.epochMillis());
+                context.directory().self(),
+                children,
+                context.directory().view(),
+                new PartitionReplicas(context.hazelcast())::of,
+                context.directory().epochMillis());
         Map<String, Long> numbers = new HashMap<>();
         children.forEach(child -> numbers.merge(nodes.getOrDefault(child.name(), ""), 1L, Long::sum));
         children.stream()
@@ -230,6 +219,12 @@ public final class ChildQueries {
         Map<String, Long> waiting = new HashMap<>();
         host.eachChild(child -> waiting.merge(child.record.spec().type(), (long) child.mailbox.size(), Long::sum));
         return new NodeReport(
-                directory.localNode(), leaving, guard.report(), host.catalog.counts(), waiting, types.known(), store);
+                context.directory().localNode(),
+                leaving,
+                context.guard().report(),
+                host.catalog.counts(),
+                waiting,
+                types.known(),
+                store);
     }
 }

@@ -2,13 +2,12 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Threads;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -22,18 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CoordinatedRecords {
 
-    private final Registry registry;
-    private final Threads threads;
-    private final Time time;
+    private final NodeContext context;
 
-    public CoordinatedRecords(Registry registry, Threads threads, Time time) {
-        this.registry = registry;
-        this.threads = threads;
-        this.time = time;
+    public CoordinatedRecords(NodeContext context) {
+        this.context = context;
     }
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        registry.read(name)
+        context.registry()
+                .read(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
                             ChildFailure unreadable = record != null && record.unreadable()
@@ -47,7 +43,7 @@ public final class CoordinatedRecords {
                                 goOn(() -> then.accept(record), replyTo);
                             }
                         },
-                        threads.control());
+                        context.threads().control());
     }
 
     /** Changes a record, and answers OK with its incarnation. */
@@ -71,7 +67,7 @@ public final class CoordinatedRecords {
             Registry.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(registry.compareAndSet(expected, update, condition), replyTo, then);
+        goOnAfter(context.registry().compareAndSet(expected, update, condition), replyTo, then);
     }
 
     /** Writes the record of a new child. If it cannot be stored, the request is answered with the reason. */
@@ -81,7 +77,7 @@ public final class CoordinatedRecords {
             Registry.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(registry.create(previous, created, condition), replyTo, then);
+        goOnAfter(context.registry().create(previous, created, condition), replyTo, then);
     }
 
     private void goOnAfter(CompletableFuture<Outcome> change, Consumer<NodeReply> replyTo, Consumer<Outcome> then) {
@@ -93,7 +89,7 @@ public final class CoordinatedRecords {
                         goOn(() -> then.accept(outcome), replyTo);
                     }
                 },
-                threads.control());
+                context.threads().control());
     }
 
     /**
@@ -112,24 +108,28 @@ public final class CoordinatedRecords {
     private NodeReply answerTo(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof RecordStoreException
-                ? NodeReply.failed(FailureText.failureOf(cause, 0, time.epochMillis()))
+                ? NodeReply.failed(
+                        FailureText.failureOf(cause, 0, context.time().epochMillis()))
                 : NodeReply.RETRY;
     }
 
     /** Releases a child that has not started on its host, so that another node can claim it. */
     void giveBack(ChildRecord record) {
-        registry.compareAndSet(record, record.released(null, null, time.epochMillis()));
+        context.registry()
+                .compareAndSet(
+                        record, record.released(null, null, context.time().epochMillis()));
     }
 
     /** Writes a tombstone for a child that nobody runs. If it has never started, the caller of its start is told. */
     void remove(ChildRecord record, Registry.Condition condition) {
-        long now = time.epochMillis();
+        long now = context.time().epochMillis();
         ChildFailure lost = new ChildFailure(
                 Instant.ofEpochMilli(now),
                 record.incarnation(),
                 PoisonRecords.NODE_LOST,
                 "its node was lost while it started",
                 "");
-        registry.compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now), condition);
+        context.registry()
+                .compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now), condition);
     }
 }

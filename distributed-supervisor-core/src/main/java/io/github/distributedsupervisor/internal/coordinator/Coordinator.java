@@ -2,23 +2,17 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.NodePin;
-import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.PeerRequests;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.Departure;
-import io.github.distributedsupervisor.internal.host.FencedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -31,15 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, terminates and claims children by changing their records. Requests to start or terminate a child go to the
- * coordinator of its name. A claim is made by the node that will run the child. For a moment, two nodes may both
+ * Starts, wakes and terminates children by changing their records. These requests go to the coordinator of the name. For a moment, two nodes may both
  * consider themselves the coordinator of a name. This is harmless, because each change is a compare-and-set. Control
  * thread only.
  */
@@ -47,17 +38,14 @@ public final class Coordinator {
 
     private static final int MOST_ANSWERS = 10_000;
 
+    private final NodeContext context;
     private final ChildTypes types;
     private final CoordinatedRecords records;
-    private final StoreRestore restoration;
+    private final StoreRestore storeRestore;
     private final ChildHost host;
-    private final Departure departure;
     private final NodeDirectory directory;
-    private final PeerRequests requests;
-    private final QuorumGuard guard;
-    private final FencedStates fenced;
+    private final Claims claims;
     private final TakenNames taken;
-    private final Set<String> claims = ConcurrentHashMap.newKeySet();
     /**
      * Names of new children whose records the store may still refuse, and the other requests to start them. These get
      * the answer when the creation has failed, otherwise null.
@@ -79,28 +67,22 @@ public final class Coordinator {
     private volatile Runnable onMissingRecord = () -> {};
 
     public Coordinator(
+            NodeContext context,
             ChildTypes types,
             CoordinatedRecords records,
-            StoreRestore restoration,
+            StoreRestore storeRestore,
             ChildHost host,
-            Departure departure,
-            NodeDirectory directory,
-            PeerRequests requests,
-            QuorumGuard guard,
-            FencedStates fenced,
-            TakenNames taken,
-            Time time) {
+            Claims claims,
+            TakenNames taken) {
+        this.context = context;
         this.types = types;
         this.records = records;
-        this.restoration = restoration;
+        this.storeRestore = storeRestore;
         this.host = host;
-        this.departure = departure;
-        this.directory = directory;
-        this.requests = requests;
-        this.guard = guard;
-        this.fenced = fenced;
+        this.directory = context.directory();
+        this.claims = claims;
         this.taken = taken;
-        this.time = time;
+        this.time = context.time();
     }
 
     /** Sets the action that runs when a request finds that the record of a child was removed from the map. */
@@ -112,7 +94,7 @@ public final class Coordinator {
      * Reads the record for a request. Continues with null only when the child is neither in the store nor on a node.
      */
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        NodeReply notYet = restoration.whyNotYet(name); // must be first: the record may be restored after the read
+        NodeReply notYet = storeRestore.whyNotYet(name); // must be first: the record may be restored after the read
         records.read(name, replyTo, record -> {
             if (record == null && notYet != null) {
                 replyTo.accept(notYet);
@@ -163,8 +145,10 @@ public final class Coordinator {
      * the other side may have terminated the child.
      */
     private boolean certainlyExists(ChildRecord record) {
-        boolean runs = record.established() && guard.holds() && directory.view().alive(record.host());
-        return runs || clearance(null) != null;
+        boolean runs = record.established()
+                && context.guard().holds()
+                && directory.view().alive(record.host());
+        return runs || claims.clearance(null) != null;
     }
 
     private void answerRepeated(ChildRecord record, Consumer<NodeReply> replyTo) {
@@ -191,7 +175,7 @@ public final class Coordinator {
             return;
         }
         String node = directory.view().placementOf(spec);
-        Registry.Condition condition = clearance(null);
+        Registry.Condition condition = claims.clearance(null);
         if (condition == null || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
             return;
@@ -215,7 +199,7 @@ public final class Coordinator {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
             } else {
                 directory.placed(node);
-                begin(current(outcome, created), replyTo);
+                begin(Objects.requireNonNullElse(outcome.current(), created), replyTo);
             }
         });
         creations.put(spec.name(), new ArrayList<>()); // the creation ends later, on this thread
@@ -258,12 +242,13 @@ public final class Coordinator {
             host.begin(record, StartReason.FIRST, replyTo);
         } else {
             taken.started(record.name(), time.millis());
-            requests.ask(node, NodeRequest.about(NodeRequest.Kind.RUN, record.name(), record.incarnation()), reply -> {
-                if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
-                    records.giveBack(record);
-                }
-                replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
-            });
+            context.peers()
+                    .ask(node, NodeRequest.about(NodeRequest.Kind.RUN, record.name(), record.incarnation()), reply -> {
+                        if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
+                            records.giveBack(record);
+                        }
+                        replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
+                    });
         }
     }
 
@@ -321,12 +306,12 @@ public final class Coordinator {
 
     /** The answer when this node sees no child. It may be on the smaller side of a split, where records are missing. */
     private NodeReply noSuchChild() {
-        return clearance(null) == null ? NodeReply.RETRY : NodeReply.NONE;
+        return claims.clearance(null) == null ? NodeReply.RETRY : NodeReply.NONE;
     }
 
     /** Removes a child that no member runs, but only when no lost node can still run it. It does not start before. */
     private void removeUnhosted(ChildRecord record, Consumer<NodeReply> replyTo) {
-        Registry.Condition condition = clearance(record);
+        Registry.Condition condition = claims.clearance(record);
         long now = time.epochMillis();
         if (condition != null) {
             records.write(record, record.removed(null, now), condition, replyTo);
@@ -346,127 +331,80 @@ public final class Coordinator {
         Consumer<NodeReply> notThere =
                 reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
         if (node.equals(directory.self())) {
-            departure.terminate(record.name(), record.startId(), incarnation, notThere);
+            host.stops.terminate(record.name(), record.startId(), incarnation, notThere);
         } else {
-            requests.ask(
-                    node,
-                    NodeRequest.about(NodeRequest.Kind.STOP, record.name(), incarnation, record.startId()),
-                    notThere);
+            context.peers()
+                    .ask(
+                            node,
+                            NodeRequest.about(NodeRequest.Kind.STOP, record.name(), incarnation, record.startId()),
+                            notThere);
         }
     }
 
-    // ---- claim
-
-    /** Has a node {@linkplain #claimIfFree claim} a child that nobody runs. */
-    void claimAt(String node, String name, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
-        if (node.equals(directory.self())) {
-            claimIfFree(name, incarnation, reason, replyTo);
-        } else {
-            requests.ask(node, NodeRequest.claim(name, incarnation, reason), replyTo);
-        }
-    }
+    // ---- children that sleep, are in quarantine, or start with their first message
 
     /**
-     * Claims a child that nobody runs, and starts it on this node.
+     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type. Answers NONE when there
+     * is no such child.
      *
-     * @param incarnation the incarnation that has certainly ended; a later one may run on a node that this node does
-     *     not know yet
+     * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
      */
-    void claimIfFree(String name, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
-        records.read(name, replyTo, record -> claimIfFree(record, incarnation, reason, replyTo));
-    }
-
-    /** The same with a record that was read before. If the record has changed since, the claim is not written. */
-    void claimIfFree(@Nullable ChildRecord record, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
-        if (record != null
-                && guard.isFree(record, incarnation, directory.members())
-                && types.knows(record.spec().type())
-                && directory.state() == NodeState.READY) {
-            claim(record, reason, replyTo);
-        } else {
-            replyTo.accept(NodeReply.RETRY);
-        }
-    }
-
-    /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
-    void remove(ChildRecord record) {
-        Registry.Condition condition = clearance(record);
-        if (condition != null && host.hasNothingOf(record.name())) {
-            records.remove(record, condition);
-        }
-    }
-
-    /** Writes this node into the record as the host, then starts the child. */
-    void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
-        boolean underWay = claims.contains(record.name()); // saving a claim in a store can take longer than a sweep
-        boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
-        Registry.Condition condition = clearance(record);
-        if (underWay || stillHere || condition == null) {
-            replyTo.accept(NodeReply.RETRY);
-            return;
-        }
-        if (record.hostedBy(directory.self())) {
-            host.renounce(record); // prevents a late start of the previous instance
-        }
-        boolean comesBack = record.spec().restart() != Restart.TEMPORARY || record.phase() == Phase.RELEASED;
-        if (!comesBack) {
-            records.remove(record, condition);
-            replyTo.accept(NodeReply.NONE);
-            return;
-        }
-        byte[] state = fenced.stateFor(record);
-        ChildRecord anew = record.claimedBy(directory.self(), time.epochMillis());
-        ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
-        claims.add(record.name());
-        Consumer<NodeReply> failed = reply -> {
-            claims.remove(record.name());
-            replyTo.accept(reply);
-        };
-        records.write(record, claimed, condition, failed, outcome -> {
-            ChildRecord mine = current(outcome, claimed);
-            try {
-                // hostedBy is false if a merge of a split cluster has changed the id of this node
-                if (outcome.applied() && mine.hostedBy(directory.self())) {
-                    fenced.forget(record.name()); // the record contains the state now
-                    boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
-                    host.begin(mine, ranHere ? StartReason.RESTART : reason, replyTo);
-                } else {
-                    replyTo.accept(NodeReply.RETRY);
-                }
-            } finally {
-                claims.remove(record.name()); // must be last: ActionRunner.running must find the claim or the child
+    void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
+        read(name, replyTo, record -> {
+            if (record != null && record.phase() == Phase.PASSIVE) {
+                resume(record, replyTo);
+            } else if (record != null && record.live()) {
+                replyTo.accept(NodeReply.ok(record.incarnation()));
+            } else if (known == null) {
+                replyTo.accept(NodeReply.NONE);
+            } else {
+                start(Objects.requireNonNullElse(types.onDemand(name), known), UUID.randomUUID(), replyTo);
             }
         });
     }
 
-    /** Whether this node is claiming the child at the moment. Any thread. */
-    boolean claims(String name) {
-        return claims.contains(name);
+    /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
+    void wakeForRun(String name) {
+        Consumer<NodeReply> nobody = reply -> {};
+        records.read(name, nobody, record -> {
+            if (record != null && record.phase() == Phase.PASSIVE) {
+                resume(record, nobody);
+            }
+        });
     }
-
-    // ---- helpers
 
     /**
-     * Under which condition this node may create, claim or remove a record. The members that it knows must still be
-     * present, and the host must be gone: this node may not know a new member yet. Null when it must not change any: it
-     * has no lease, or a lost node may still run children or start new ones with names that it coordinated. It is not
-     * known for certain which names these are, so the rule applies to all names.
+     * Releases a child from quarantine.
      *
-     * @param record the record to claim or remove; null for a new one
+     * @param seen the id of the start request that created the quarantined child. If this child is no longer in
+     *     quarantine, the request was repeated, and is answered with OK again
      */
-    private Registry.@Nullable Condition clearance(@Nullable ChildRecord record) {
-        Set<String> present = guard.holds() ? guard.clearance(directory.members()) : null;
-        if (present == null) {
-            return null;
-        }
-        return record == null || record.hostedBy(directory.self())
-                ? new Registry.Condition(present, Set.of())
-                : new Registry.Condition(
-                        present, Registry.Condition.hostIsGone(record).absent());
+    void releaseFromQuarantine(String name, @Nullable UUID seen, Consumer<NodeReply> replyTo) {
+        read(name, replyTo, record -> {
+            if (record != null
+                    && record.phase() == Phase.QUARANTINED
+                    && (seen == null || record.startId().equals(seen))) {
+                resume(record, replyTo);
+            } else if (record != null && record.live() && record.startId().equals(seen)) {
+                replyTo.accept(NodeReply.ok(record.incarnation()));
+            } else {
+                replyTo.accept(NodeReply.NONE);
+            }
+        });
     }
 
-    private static ChildRecord current(Outcome outcome, ChildRecord written) {
-        ChildRecord current = outcome.current();
-        return current == null ? written : current;
+    private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
+        String node = directory.view().placementOf(record.spec());
+        ChildRecord resumed = record.resumed(node, time.epochMillis());
+        records.write(record, resumed, Registry.Condition.NONE, replyTo, outcome -> {
+            if (!outcome.applied()) {
+                replyTo.accept(NodeReply.RETRY);
+                return;
+            }
+            if (node != null) {
+                claims.claimAt(node, record.name(), resumed.incarnation(), StartReason.WAKE, reply -> {});
+            }
+            replyTo.accept(NodeReply.ok(record.incarnation()));
+        });
     }
 }

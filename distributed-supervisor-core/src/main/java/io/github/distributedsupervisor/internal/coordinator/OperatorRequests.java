@@ -2,12 +2,11 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
-import io.github.distributedsupervisor.internal.cluster.PeerRequests;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.Departure;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -26,26 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorRequests {
 
+    private final NodeContext context;
     private final ChildHost host;
     private final CoordinatedRecords records;
     private final Coordinator coordinator;
-    private final Departure departure;
     private final NodeDirectory directory;
-    private final PeerRequests requests;
 
-    public OperatorRequests(
-            ChildHost host,
-            CoordinatedRecords records,
-            Coordinator coordinator,
-            Departure departure,
-            NodeDirectory directory,
-            PeerRequests requests) {
+    public OperatorRequests(NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
+        this.context = context;
         this.host = host;
         this.records = records;
         this.coordinator = coordinator;
-        this.departure = departure;
-        this.directory = directory;
-        this.requests = requests;
+        this.directory = context.directory();
     }
 
     /** Handles a request. Answers NONE when there is no such child, or when the request cannot be applied to it. */
@@ -64,7 +55,7 @@ public final class OperatorRequests {
             } else if (node.equals(directory.self()) || !directory.view().alive(node)) {
                 replyTo.accept(NodeReply.RETRY); // the child is about to start, here or on another node
             } else {
-                requests.ask(node, request, replyTo);
+                context.peers().ask(node, request, replyTo);
             }
         });
     }
@@ -116,7 +107,7 @@ public final class OperatorRequests {
         } else if (child.record.incarnation() < request.number()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            departure.release(child.name, child.record.incarnation(), directory.self(), true, replyTo);
+            host.stops.release(child.name, child.record.incarnation(), directory.self(), true, replyTo);
         }
     }
 
@@ -131,7 +122,7 @@ public final class OperatorRequests {
             if (target.equals(directory.self())) {
                 replyTo.accept(NodeReply.ok(child.record.incarnation()));
             } else {
-                departure.release(child.name, 0, target, false, replyTo);
+                host.stops.release(child.name, 0, target, false, replyTo);
             }
         });
     }

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,6 +60,7 @@ public final class ReconcileLoop {
     private static final long SUSPECT_MILLIS = 250;
     private static final long TOMBSTONE_MILLIS = 3_600_000;
 
+    private final NodeContext context;
     private final Registry registry;
     private final NodeDirectory directory;
     private final LostNodes lost;
@@ -70,12 +69,10 @@ public final class ReconcileLoop {
     private final Auditor auditor;
     private final OpenRequests open;
     private final TakenNames taken;
-    private final QuorumGuard guard;
     private final Settings settings;
     private final Time time;
     private final ScheduledExecutorService thread;
-    private final Executor readers;
-    private final StoreRestore restoration;
+    private final StoreRestore storeRestore;
     private final OverdueClaims overdueClaims;
     private final QuietSweeps quiet = new QuietSweeps();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -90,35 +87,29 @@ public final class ReconcileLoop {
     private volatile boolean closed;
 
     public ReconcileLoop(
-            Registry registry,
-            StoreRestore restoration,
-            NodeDirectory directory,
+            NodeContext context,
+            StoreRestore storeRestore,
             LostNodes lost,
             ChildHost host,
             ActionRunner runner,
             Auditor auditor,
             OpenRequests open,
-            TakenNames taken,
-            QuorumGuard guard,
-            Time time,
-            Settings settings,
-            Threads threads) {
-        this.registry = registry;
+            TakenNames taken) {
+        this.context = context;
+        this.registry = context.registry();
         this.overdueClaims =
                 new OverdueClaims(OVERDUE_MILLIS, registry.isStored() ? OVERDUE_STORED_MILLIS : OVERDUE_MILLIS);
-        this.restoration = restoration;
-        this.directory = directory;
+        this.storeRestore = storeRestore;
+        this.directory = context.directory();
         this.lost = lost;
         this.host = host;
         this.runner = runner;
         this.auditor = auditor;
         this.open = open;
         this.taken = taken;
-        this.guard = guard;
-        this.settings = settings;
-        this.time = time;
-        this.thread = threads.ownThread("reconcile");
-        this.readers = threads.readers();
+        this.settings = context.settings();
+        this.time = context.time();
+        this.thread = context.threads().ownThread("reconcile");
     }
 
     public void start() {
@@ -177,7 +168,7 @@ public final class ReconcileLoop {
             news = false;
             quiet.disturb();
         }
-        if (!guard.memberRuns()) {
+        if (!context.guard().memberRuns()) {
             over(); // the Hazelcast member has shut down
             return;
         }
@@ -187,7 +178,7 @@ public final class ReconcileLoop {
             directory.exchange();
             host.lookForStuckChildren();
         }
-        if (guard.holds()) {
+        if (context.guard().holds()) {
             // must be taken before the records are read
             Set<String> names =
                     quiet.begin(directory.partitions().look(), registry.takeChanged(), auditor.problems(), sweeps);
@@ -240,13 +231,13 @@ public final class ReconcileLoop {
         Set<Object> mine = directory
                 .partitions()
                 .keysWhere((partition, owner) -> before.self().equals(before.coordinatorOf(partition, owner)));
-        restoration.check(mine, before.members(), sweeps, this::wake);
+        storeRestore.check(mine, before.members(), sweeps, this::wake);
         int reads = 1 + expectedRecords / RECORDS_PER_READ;
         expectedRecords += RECORDS_PER_READ;
         readPartitions(new ArrayList<>(mine), 1 + mine.size() / reads, new ArrayList<>(), coordinated -> {
             expectedRecords = coordinated.size();
-            restoration.retryUnreadable(coordinated, sweeps, this::wake);
-            restoration.compareAgain(taken.see(coordinated, time.millis()));
+            storeRestore.retryUnreadable(coordinated, sweeps, this::wake);
+            storeRestore.compareAgain(taken.see(coordinated, time.millis()));
             readHosted(
                     before.self(),
                     coordinated,
@@ -353,7 +344,7 @@ public final class ReconcileLoop {
                         TOMBSTONE_MILLIS,
                         settings.minResidency().toMillis(),
                         SWEEPS_AHEAD * settings.sweepInterval().toMillis(),
-                        host.firstChild.comesAlone(time.millis())),
+                        host.coldStart.comesAlone(time.millis())),
                 new PoisonSuspects(lostAt, lost.deathsWith(known), known)));
         List<ChildRecord> suspects = coordinated.stream()
                 .filter(record -> record.underSuspicion() && !view.alive(record.host()))
@@ -373,7 +364,7 @@ public final class ReconcileLoop {
         if (!actions.isEmpty()) {
             LOG.debug("reconcile: {} actions, first {}", actions.size(), actions.get(0));
         }
-        long alone = host.firstChild.decided(input, actions, time.millis());
+        long alone = host.coldStart.decided(input, actions, time.millis());
         if (alone > 0) {
             later(alone);
         }
@@ -395,7 +386,7 @@ public final class ReconcileLoop {
     }
 
     private boolean isInOrder(ClusterView view) {
-        return guard.isClear(view.members()) && ownsWhatItCoordinates(view) && restoration.isComplete();
+        return context.guard().isClear(view.members()) && ownsWhatItCoordinates(view) && storeRestore.isComplete();
     }
 
     /**
@@ -424,7 +415,9 @@ public final class ReconcileLoop {
                 return answer.completeExceptionally(e);
             }
         });
-        readers.execute(reading); // must be first: if this throws, nothing else may continue the pass
+        context.threads()
+                .readers()
+                .execute(reading); // must be first: if this throws, nothing else may continue the pass
         Runnable giveUp = () -> {
             answer.completeExceptionally(
                     new TimeoutException("Hazelcast did not answer within " + READ_MILLIS + " ms"));

@@ -6,8 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.Departure;
-import io.github.distributedsupervisor.internal.host.FencedStates;
+import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -24,12 +23,11 @@ import org.slf4j.LoggerFactory;
 public record RequestHandler(
         ChildHost host,
         Coordinator coordinator,
-        Revival revival,
-        Departure departure,
+        Claims claims,
         ActionRunner runner,
-        OperatorRequests relocation,
-        ChildQueries inquiries,
-        FencedStates fenced,
+        OperatorRequests operators,
+        ChildQueries queries,
+        UnsavedStates unsaved,
         Consumer<Consumer<NodeReply>> drain,
         Consumer<Consumer<NodeReply>> undrain,
         NodeDirectory directory,
@@ -47,7 +45,7 @@ public record RequestHandler(
     @Override
     public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
         attempt(request, replyTo, () -> {
-            if (!answerAtOnce(request, replyTo) && !inquiries.answer(request, replyTo)) {
+            if (!answerAtOnce(request, replyTo) && !queries.answer(request, replyTo)) {
                 open.run(replyTo, answer -> attempt(request, answer, () -> handle(request, answer)));
             }
         });
@@ -75,7 +73,7 @@ public record RequestHandler(
             }
             case COMPARE -> {
                 runner.expect(request.numbers());
-                inquiries.compare(request, reply -> {
+                queries.compare(request, reply -> {
                     runner.differs(reply.incarnations());
                     replyTo.accept(reply);
                 });
@@ -151,16 +149,17 @@ public record RequestHandler(
                         request.number(),
                         whenConfirmed(replyTo));
             case RUN -> coordinator.beginHere(name, request.number(), replyTo);
-            case STOP -> departure.terminate(name, request.id(), request.number(), replyTo);
+            case STOP -> host.stops.terminate(name, request.id(), request.number(), replyTo);
             case RELEASE ->
-                departure.release(
+                host.stops.release(
                         name, request.number(), request.node(), directory.state() != NodeState.READY, replyTo);
-            case CLAIM -> coordinator.claimIfFree(name, request.number(), request.reason(), replyTo);
-            case WAKE -> revival.wake(name, request.spec(), replyTo);
-            case RELEASE_FROM_QUARANTINE -> revival.releaseFromQuarantine(name, request.id(), whenConfirmed(replyTo));
-            case RESTART, MOVE, UNPIN, RUN_NOW, PAUSE, RESUME -> relocation.handle(request, whenConfirmed(replyTo));
+            case CLAIM -> claims.claimIfFree(name, request.number(), request.reason(), replyTo);
+            case WAKE -> coordinator.wake(name, request.spec(), replyTo);
+            case RELEASE_FROM_QUARANTINE ->
+                coordinator.releaseFromQuarantine(name, request.id(), whenConfirmed(replyTo));
+            case RESTART, MOVE, UNPIN, RUN_NOW, PAUSE, RESUME -> operators.handle(request, whenConfirmed(replyTo));
             case MERGE_STATE ->
-                fenced.tell(
+                unsaved.tell(
                         name,
                         request.states().get(0),
                         request.states().size() > 1 ? request.states().get(1) : null,

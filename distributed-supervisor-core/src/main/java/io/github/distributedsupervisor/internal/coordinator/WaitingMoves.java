@@ -8,8 +8,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -63,18 +61,15 @@ final class WaitingMoves {
             then.accept(null);
             return;
         }
-        Runnable check = () -> read(moved, then, record -> {
-            if (record.phase() == Phase.RELEASED || record.phase() == Phase.STARTING) {
-                awaitArrival(moved, checks - 1, then);
-            } else {
-                next(then);
-            }
-        });
-        try {
-            threads.scheduler().schedule(check, ARRIVAL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            then.accept(null); // the supervisor is closed
-        }
+        threads.after(
+                ARRIVAL_CHECK_MILLIS,
+                () -> read(moved, then, record -> {
+                    if (record.phase() == Phase.RELEASED || record.phase() == Phase.STARTING) {
+                        awaitArrival(moved, checks - 1, then);
+                    } else {
+                        next(then);
+                    }
+                }));
     }
 
     private void next(Consumer<Action.@Nullable RequestRelease> then) {

@@ -80,15 +80,15 @@ public final class ChildDescriptions {
     /**
      * The status according to the record and the members of the cluster.
      *
-     * @param orphaned whether the record names a host that is gone
+     * @param unhosted whether the record names a host that is gone
      * @param view called only for a child that runs on no node, because each call creates a new view
      */
-    public static ChildStatus statusOf(ChildRecord record, boolean orphaned, Supplier<ClusterView> view) {
-        boolean onItsWay = orphaned || record.phase() == Phase.RELEASED;
+    public static ChildStatus statusOf(ChildRecord record, boolean unhosted, Supplier<ClusterView> view) {
+        boolean onItsWay = unhosted || record.phase() == Phase.RELEASED;
         if (onItsWay && view.get().placementOf(record.spec()) == null) {
             return ChildStatus.WAITING;
         }
-        return orphaned ? ChildStatus.FAILING_OVER : statusOf(record);
+        return unhosted ? ChildStatus.FAILING_OVER : statusOf(record);
     }
 
     /** The schedules and reminders of a child. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
@@ -18,15 +19,17 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,7 +59,7 @@ public class ChildHost implements ProcessOwner {
     /** The children that go to sleep when they are idle. */
     final Map<String, HostedChild> maySleep = new ConcurrentHashMap<>();
 
-    private final PastInstances departed = new PastInstances();
+    private final PastInstances pastInstances = new PastInstances();
     private final RecordWriter writer;
     private final CrashRestarts restarts;
     final AbandonedChildren abandoned;
@@ -64,46 +68,74 @@ public class ChildHost implements ProcessOwner {
     public final ChildCatalog catalog = new ChildCatalog();
     private final BiFunction<ChildRecord, Mailbox, RunningChild> processes;
     public final ChildEvents events;
-    private final Threads threads;
+    private final ControlThread threads;
     public final Time time;
     private final int mailboxCapacity;
     private final SharedSpace mailboxSpace;
     public final Fencing fencing;
+    public final ChildStops stops;
     final DueRuns dueRuns;
-    public final ColdStart firstChild = new ColdStart();
-    private final Registry registry;
+    public final ColdStart coldStart = new ColdStart();
+    private final Records records;
     private boolean refusesNew;
     private final ConfirmedChanges confirmed;
 
     /**
      * The dependencies of the host.
-     *
+     * @param peers sends a request to another node, without waiting for the answer
      * @param processes creates the process for a record, without starting it
      */
     public record Parts(
-            Registry registry,
+            Records records,
+            BiConsumer<String, NodeRequest> peers,
             BiFunction<ChildRecord, Mailbox, RunningChild> processes,
             EventDispatcher events,
-            Threads threads,
+            ControlThread threads,
             Time time,
-            Settings settings) {}
+            Limits limits) {}
+
+    /**
+     * The settings that the host needs.
+     *
+     * @param needsBackups whether a checkpoint counts only when the backups have confirmed it
+     */
+    public record Limits(
+            int mailboxCapacity,
+            long messageMemory,
+            RestartBackOff restartBackOff,
+            Duration sweepInterval,
+            Duration handoffTimeout,
+            Duration drainTimeout,
+            boolean needsBackups) {
+
+        public Limits(Settings all) {
+            this(
+                    all.mailboxCapacity(),
+                    all.messageMemory(),
+                    all.restartBackOff(),
+                    all.sweepInterval(),
+                    all.handoffTimeout(),
+                    all.drainTimeout(),
+                    all.quorum().isOn());
+        }
+    }
 
     public ChildHost(Parts parts) {
-        this.registry = parts.registry();
+        this.records = parts.records();
         this.processes = parts.processes();
         this.events = new ChildEvents(parts.events());
         this.abandoned = new AbandonedChildren(events, parts.threads().control());
         this.threads = parts.threads();
         this.time = parts.time();
-        this.mailboxCapacity = parts.settings().mailboxCapacity();
-        this.mailboxSpace = new SharedSpace(parts.settings().messageMemory());
-        this.restarts = new CrashRestarts(this, threads, time, parts.settings().restartBackOff());
+        this.mailboxCapacity = parts.limits().mailboxCapacity();
+        this.mailboxSpace = new SharedSpace(parts.limits().messageMemory());
+        this.restarts = new CrashRestarts(this, threads, time, parts.limits().restartBackOff());
         this.fencing = new Fencing(this, threads);
-        this.dueRuns = new DueRuns(
-                this, threads, time, parts.settings().sweepInterval().toMillis());
-        this.writer = new RecordWriter(this, registry, threads);
-        this.confirmed =
-                new ConfirmedChanges(this, threads, parts.settings().quorum().isOn());
+        this.stops = new ChildStops(this, parts);
+        this.dueRuns =
+                new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
+        this.writer = new RecordWriter(this, records, threads);
+        this.confirmed = new ConfirmedChanges(this, threads, parts.limits().needsBackups());
     }
 
     // ---- any thread
@@ -217,7 +249,7 @@ public class ChildHost implements ProcessOwner {
         }
         if (refusesNew) {
             renounce(record);
-            registry.compareAndSet(record, record.released(null, null, time.epochMillis()));
+            records.compareAndSet(record, record.released(null, null, time.epochMillis()));
             replyTo.accept(NodeReply.RETRY);
             return;
         }
@@ -236,7 +268,7 @@ public class ChildHost implements ProcessOwner {
     }
 
     private boolean enters(HostedChild child) {
-        synchronized (departed) {
+        synchronized (pastInstances) {
             boolean mayBegin = !hasLeft(child.record);
             if (mayBegin) {
                 children.put(child.name, child);
@@ -250,18 +282,18 @@ public class ChildHost implements ProcessOwner {
      * child with this name is already here. Any thread.
      */
     public boolean renounce(ChildRecord record) {
-        synchronized (departed) {
+        synchronized (pastInstances) {
             if (children.containsKey(record.name())) {
                 return false;
             }
-            departed.add(record);
+            pastInstances.add(record);
             return true;
         }
     }
 
     /** Whether an instance has left this node, so that it must not start here again. */
     protected boolean hasLeft(ChildRecord record) {
-        return departed.contains(record);
+        return pastInstances.contains(record);
     }
 
     /**
@@ -274,7 +306,7 @@ public class ChildHost implements ProcessOwner {
 
     /** Whether the instance of this record, which has ended, ran on this node. */
     public boolean hadLast(ChildRecord record) {
-        return departed.contains(record);
+        return pastInstances.contains(record);
     }
 
     RunningChild newProcess(ChildRecord record, Mailbox mailbox) {
@@ -294,7 +326,7 @@ public class ChildHost implements ProcessOwner {
                     process.open();
                     events.started(child, child.takeStartReason());
                     child.stage = HostedChild.Stage.RUNNING;
-                    firstChild.begun();
+                    coldStart.begun();
                     child.answerStart(NodeReply.ok(process.incarnation()));
                     child.runDeferred();
                     dueRuns.setAlarm(child);
@@ -373,7 +405,7 @@ public class ChildHost implements ProcessOwner {
         dueRuns.forget(child);
         if (children.remove(child.name, child)) {
             maySleep.remove(child.name);
-            departed.add(child.record);
+            pastInstances.add(child.record);
             catalog.left(child.record);
         }
         child.mailbox.seal(betterNode);

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class ConfirmedChanges {
 
     private final ChildHost host;
-    private final Threads threads;
+    private final ControlThread threads;
     private final boolean insistsOnBackups;
     private volatile Supplier<CompletableFuture<@Nullable Void>> confirmation =
             () -> CompletableFuture.completedFuture(null);
 
-    ConfirmedChanges(ChildHost host, Threads threads, boolean insistsOnBackups) {
+    ConfirmedChanges(ChildHost host, ControlThread threads, boolean insistsOnBackups) {
         this.host = host;
         this.threads = threads;
         this.insistsOnBackups = insistsOnBackups;

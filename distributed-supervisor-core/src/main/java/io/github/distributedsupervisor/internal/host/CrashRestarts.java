@@ -6,8 +6,8 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.FatalError;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +23,11 @@ final class CrashRestarts {
     private static final Logger LOG = LoggerFactory.getLogger(CrashRestarts.class);
 
     private final ChildHost host;
-    private final Threads threads;
+    private final ControlThread threads;
     private final RestartBackOff backOff;
     private final Time time;
 
-    CrashRestarts(ChildHost host, Threads threads, Time time, RestartBackOff backOff) {
+    CrashRestarts(ChildHost host, ControlThread threads, Time time, RestartBackOff backOff) {
         this.host = host;
         this.threads = threads;
         this.backOff = backOff;
@@ -36,8 +36,8 @@ final class CrashRestarts {
 
     void restart(HostedChild child, @Nullable ChildFailure failure) {
         child.stage = HostedChild.Stage.ENDING;
-        long ranMillis = child.openedAtMillis == 0 ? 0 : time.millis() - child.openedAtMillis;
-        child.openedAtMillis = 0;
+        long ranMillis = child.openedAtMillis == HostedChild.NOT_OPEN ? 0 : time.millis() - child.openedAtMillis;
+        child.openedAtMillis = HostedChild.NOT_OPEN;
         RestartIntensity intensity = child.record.spec().intensity();
         int failures =
                 RestartDelay.failuresAfter(backOff, child.record.history().failures(), ranMillis);

@@ -6,14 +6,12 @@ import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +32,7 @@ public final class DueRuns {
     private static final long CALCULATE_AGAIN_MILLIS = 60_000;
 
     private final ChildHost host;
-    private final Threads threads;
+    private final ControlThread threads;
     private final Time time;
     private final long awakeMillis;
     private final TreeSet<Alarm> alarms =
@@ -46,7 +44,7 @@ public final class DueRuns {
     /** When the next run of a child is due, in epoch millis. */
     record Alarm(long at, HostedChild child) {}
 
-    DueRuns(ChildHost host, Threads threads, Time time, long sweepMillis) {
+    DueRuns(ChildHost host, ControlThread threads, Time time, long sweepMillis) {
         this.host = host;
         this.threads = threads;
         this.time = time;
@@ -94,17 +92,11 @@ public final class DueRuns {
             timer.cancel(false);
             timer = null;
         }
-        Runnable ring = () -> {
+        timerAt = at;
+        timer = threads.after(at - time.millis(), () -> {
             timer = null;
             runDue();
-        };
-        try {
-            timerAt = at;
-            timer = threads.scheduler()
-                    .schedule(() -> threads.control().execute(ring), at - time.millis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("closed", e);
-        }
+        });
     }
 
     /** Starts all runs that are due. Also called at each sweep, because the clock can be set forward. */

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class Fencing {
 
     private final ChildHost host;
-    private final Threads threads;
+    private final ControlThread threads;
     /** Receives the states of the stopped children. Null while children may run here. */
     private @Nullable BiConsumer<ChildRecord, byte[]> keep;
 
-    Fencing(ChildHost host, Threads threads) {
+    Fencing(ChildHost host, ControlThread threads) {
         this.host = host;
         this.threads = threads;
     }

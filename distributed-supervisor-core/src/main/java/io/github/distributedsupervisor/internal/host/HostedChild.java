@@ -32,6 +32,8 @@ public final class HostedChild {
         LEAVING
     }
 
+    static final long NOT_OPEN = Long.MIN_VALUE;
+
     public final String name;
     public final Mailbox mailbox;
     public volatile ChildRecord record;
@@ -40,7 +42,8 @@ public final class HostedChild {
     volatile long touchedMillis;
     private volatile int partition = -1;
     private StartReason startReason;
-    long openedAtMillis;
+    /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
+    long openedAtMillis = NOT_OPEN;
     /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */
     @Nullable
     ChildRecord last;

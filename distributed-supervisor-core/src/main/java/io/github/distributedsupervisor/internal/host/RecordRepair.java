@@ -1,10 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Threads;
-import io.github.distributedsupervisor.internal.support.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,28 +10,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordRepair {
 
-    private final Registry registry;
+    private final NodeContext context;
     private final ChildHost host;
-    private final NodeDirectory directory;
-    private final Threads threads;
-    private final Time time;
 
-    public RecordRepair(Registry registry, ChildHost host, NodeDirectory directory, Threads threads, Time time) {
-        this.registry = registry;
+    public RecordRepair(NodeContext context, ChildHost host) {
+        this.context = context;
         this.host = host;
-        this.directory = directory;
-        this.threads = threads;
-        this.time = time;
     }
 
     /**
      * Hands off a child whose record names this node, although it does not run here. Does nothing when no node can take
      * it. Any thread.
      */
-    public void vacate(ChildRecord record) {
-        boolean putAway = directory.view().readyNodes().isEmpty(); // then the store has a newer state
+    public void handOff(ChildRecord record) {
+        boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the store has a newer state
         if (!putAway && host.renounce(record)) {
-            registry.compareAndSet(record, record.released(null, null, time.epochMillis()));
+            context.registry()
+                    .compareAndSet(
+                            record, record.released(null, null, context.time().epochMillis()));
         }
     }
 
@@ -44,19 +37,21 @@ public final class RecordRepair {
         if (child == null || !child.settled() || child.record.incarnation() != incarnation) {
             return;
         }
-        registry.readUntilAnswered(name)
+        context.registry()
+                .readUntilAnswered(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
                             if (failure == null && child.settled() && child.record.incarnation() == incarnation) {
-                                reassertOver(child, record);
+                                rewriteOver(child, record);
                             }
                         },
-                        threads.control());
+                        context.threads().control());
     }
 
-    private void reassertOver(HostedChild child, @Nullable ChildRecord record) {
+    private void rewriteOver(HostedChild child, @Nullable ChildRecord record) {
         if (record != null && record.incarnation() >= child.record.incarnation()) {
-            if (record.incarnation() > child.record.incarnation() || !record.hostedBy(directory.self())) {
+            if (record.incarnation() > child.record.incarnation()
+                    || !record.hostedBy(context.directory().self())) {
                 host.fencing.stopSilently(child);
                 return;
             }
@@ -64,7 +59,10 @@ public final class RecordRepair {
                 return;
             }
         }
-        child.inTurn(() -> registry.compareAndSet(record, child.record.rewrittenOver(record, time.epochMillis()))
+        child.inTurn(() -> context.registry()
+                .compareAndSet(
+                        record,
+                        child.record.rewrittenOver(record, context.time().epochMillis()))
                 .whenCompleteAsync(
                         (outcome, failure) -> {
                             ChildRecord current = outcome == null ? null : outcome.current();
@@ -73,7 +71,7 @@ public final class RecordRepair {
                             }
                             child.turnIsOver();
                         },
-                        threads.control()));
+                        context.threads().control()));
     }
 
     /**

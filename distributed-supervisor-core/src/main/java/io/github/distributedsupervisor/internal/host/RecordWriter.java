@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,12 +18,12 @@ final class RecordWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
 
     private final ChildHost host;
-    private final Registry registry;
-    private final Threads threads;
+    private final Records records;
+    private final ControlThread threads;
 
-    RecordWriter(ChildHost host, Registry registry, Threads threads) {
+    RecordWriter(ChildHost host, Records records, ControlThread threads) {
         this.host = host;
-        this.registry = registry;
+        this.records = records;
         this.threads = threads;
     }
 
@@ -48,7 +48,7 @@ final class RecordWriter {
             child.turnIsOver();
             return;
         }
-        registry.compareAndSet(expected, changed)
+        records.compareAndSet(expected, changed)
                 .whenCompleteAsync(
                         (outcome, failure) -> {
                             ChildRecord current = outcome == null ? null : outcome.current();

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 /**
- * Decides how long {@link FencedStates} keeps a state. The time in which the state cannot be sent to another node does
+ * Decides how long {@link UnsavedStates} keeps a state. The time in which the state cannot be sent to another node does
  * not count.
  */
 final class SettlingTime {

@@ -45,14 +45,15 @@ final class CompareAndSet
 
     CompareAndSet() {}
 
-    CompareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
+    /** @param update null to delete the record */
+    CompareAndSet(@Nullable ChildRecord expected, @Nullable ChildRecord update) {
         this(expected, update, Registry.Condition.NONE);
     }
 
-    CompareAndSet(@Nullable ChildRecord expected, ChildRecord update, Registry.Condition condition) {
+    CompareAndSet(@Nullable ChildRecord expected, @Nullable ChildRecord update, Registry.Condition condition) {
         this.expectedRevision = expected == null ? ABSENT : expected.revision();
         this.expectedChange = expected == null ? null : expected.changeId();
-        this.update = new RecordValue(update);
+        this.update = update == null ? null : new RecordValue(update);
         this.present = idsOf(condition.present());
         this.absent = idsOf(condition.absent());
     }
@@ -68,9 +69,9 @@ final class CompareAndSet
 
     @Override
     public Outcome process(Entry<String, RecordValue> entry) {
-        ChildRecord wanted = Objects.requireNonNull(update).content();
+        ChildRecord wanted = update == null ? null : update.content();
         ChildRecord current = RecordValue.read(entry);
-        if (current != null && current.changeId().equals(wanted.changeId())) {
+        if (current != null && wanted != null && current.changeId().equals(wanted.changeId())) {
             effect = new Replace(new RecordValue(current));
             return Outcome.of(true, current);
         }
@@ -80,9 +81,9 @@ final class CompareAndSet
         if (!expected || !meetsCondition()) {
             return Outcome.of(false, current);
         }
-        RecordValue next = new RecordValue(written());
+        RecordValue next = wanted == null ? null : new RecordValue(written());
         entry.setValue(next);
-        if (current == null || !wanted.continuesRunOf(current)) {
+        if (wanted != null && (current == null || !wanted.continuesRunOf(current))) {
             RegistryMap.changed(hazelcast, wanted.name());
         }
         effect = new Replace(next);

@@ -24,13 +24,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the Hazelcast map of the records with a time limit. Each call ends with an answer, a failure or a timeout.
+ * Calls a Hazelcast map with a time limit. Each call ends with an answer, a failure or a timeout.
  *
  * <p>This class does not use the asynchronous methods of {@link IMap}, but invokes the operations behind them itself.
  * These methods complete their futures on Hazelcast's default executor. On a machine with two processors, that executor
  * creates a thread for each answer. This took most of the time that the start of a child needed.
  */
-final class GridCalls {
+final class GridCalls<V> {
 
     // when a member dies, its answer may never arrive, and Hazelcast itself would wait for a minute
     private static final long READ_MILLIS = 500;
@@ -38,7 +38,7 @@ final class GridCalls {
     private static final long RETRY_MILLIS = 50;
     private static final long MEMBER_LEFT_MILLIS = 100;
 
-    private final IMap<String, RecordValue> map;
+    private final IMap<String, V> map;
     private final Executor executor;
     private final ScheduledExecutorService scheduler;
     private final Set<CompletableFuture<?>> changes = ConcurrentHashMap.newKeySet();
@@ -47,7 +47,7 @@ final class GridCalls {
      * @param executor handles answers
      * @param scheduler schedules timeouts and retries
      */
-    GridCalls(IMap<String, RecordValue> map, Executor executor, ScheduledExecutorService scheduler) {
+    GridCalls(IMap<String, V> map, Executor executor, ScheduledExecutorService scheduler) {
         this.map = map;
         this.executor = executor;
         this.scheduler = scheduler;
@@ -84,17 +84,13 @@ final class GridCalls {
                 .invoke();
     }
 
-    /** Runs a processor on an entry of any map, without a time limit. The result must be {@link #deserialized}. */
-    static <V> CompletionStage<?> submit(IMap<String, V> map, String name, EntryProcessor<String, V, ?> change) {
-        return map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, change) : map.submitToKey(name, change);
-    }
-
-    /** Runs a processor on a record. */
+    /** Runs a processor on an entry. */
     <R> void change(
-            String name,
-            EntryProcessor<String, RecordValue, R> change,
-            BiConsumer<@Nullable R, @Nullable Throwable> handler) {
-        CompletableFuture<?> answer = attempt(CHANGE_MILLIS, () -> submit(map, name, change), handler);
+            String name, EntryProcessor<String, V, R> change, BiConsumer<@Nullable R, @Nullable Throwable> handler) {
+        CompletableFuture<?> answer = attempt(
+                CHANGE_MILLIS,
+                () -> map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, change) : map.submitToKey(name, change),
+                handler);
         changes.add(answer);
         answer.whenCompleteAsync((value, failure) -> changes.remove(answer), Runnable::run);
     }
@@ -112,7 +108,7 @@ final class GridCalls {
                     Throwable problem = failure;
                     if (failure == null) {
                         try {
-                            result = deserialized(map, value);
+                            result = deserialized(value);
                         } catch (RuntimeException e) {
                             problem = e;
                         }
@@ -124,7 +120,7 @@ final class GridCalls {
     }
 
     /** Starts a request and copies its answer to a plain future, which can time out without an effect on Hazelcast. */
-    static <T> CompletableFuture<T> start(Supplier<? extends CompletionStage<? extends T>> request) {
+    private static <T> CompletableFuture<T> start(Supplier<? extends CompletionStage<? extends T>> request) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         CompletionStage<? extends T> stage;
         try {
@@ -158,8 +154,12 @@ final class GridCalls {
     }
 
     @SuppressWarnings("unchecked") // the caller knows the type of the answer
-    static <T> @Nullable T deserialized(IMap<?, ?> map, @Nullable Object value) {
+    private <T> @Nullable T deserialized(@Nullable Object value) {
         return map instanceof MapProxyImpl<?, ?> own ? own.getNodeEngine().toObject(value) : (T) value;
+    }
+
+    void soon(Runnable action) {
+        afterMillis(0, action);
     }
 
     void later(Runnable action) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class GridRecords {
 
     private final Executor executor;
-    private final GridCalls calls;
+    private final GridCalls<RecordValue> calls;
     private final BooleanSupplier stopped;
 
     /**
@@ -28,7 +28,7 @@ final class GridRecords {
             ScheduledExecutorService scheduler,
             BooleanSupplier stopped) {
         this.executor = executor;
-        this.calls = new GridCalls(map, executor, scheduler);
+        this.calls = new GridCalls<>(map, executor, scheduler);
         this.stopped = stopped;
     }
 
@@ -151,7 +151,7 @@ final class GridRecords {
 
     /** Removes an expired tombstone from the grid, unless the name was started again. Then runs an action. */
     void purge(ChildRecord tombstone, Runnable then) {
-        calls.change(tombstone.name(), new Purge(tombstone.revision()), (outcome, failure) -> {
+        calls.change(tombstone.name(), new CompareAndSet(tombstone, null), (outcome, failure) -> {
             if (failure == null) {
                 then.run();
             }

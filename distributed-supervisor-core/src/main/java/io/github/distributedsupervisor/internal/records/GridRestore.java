@@ -80,7 +80,7 @@ final class GridRestore {
         Map<String, ChildRecord> found = store.load(List.copyOf(expected.keySet()));
         for (ChildRecord placeholder : expected.values()) {
             if (!found.containsKey(placeholder.name())) {
-                submit(placeholder.name(), new Purge(placeholder.revision())).get(CHUNK_SECONDS, TimeUnit.SECONDS);
+                submit(placeholder.name(), new CompareAndSet(placeholder, null)).get(CHUNK_SECONDS, TimeUnit.SECONDS);
             }
         }
         found.values().removeIf(ChildRecord::unreadable);

@@ -3,10 +3,8 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -20,13 +18,10 @@ import org.slf4j.LoggerFactory;
 public final class NodeEventClaims {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeEventClaims.class);
-    private static final long ANSWER_MILLIS = 1_500;
-    private static final long RETRY_MILLIS = 50;
     private static final long FOR_EVER = 0;
     private static final long AFTER_THE_END_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-    private final IMap<String, String> map;
-    private final ScheduledExecutorService scheduler;
+    private final GridCalls<String> calls;
     private final BooleanSupplier stopped;
 
     /**
@@ -44,8 +39,7 @@ public final class NodeEventClaims {
         if (!config.findMapConfig(mapName).getName().equals(mapName)) {
             config.addMapConfig(new MapConfig(mapName).setBackupCount(backupCount));
         }
-        this.map = hazelcast.getMap(mapName);
-        this.scheduler = scheduler;
+        this.calls = new GridCalls<>(hazelcast.getMap(mapName), Runnable::run, scheduler);
         this.stopped = stopped;
     }
 
@@ -74,40 +68,19 @@ public final class NodeEventClaims {
     private CompletableFuture<Boolean> claim(String event, long lifeMillis) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         // a unique token, so that a repeated claim can recognize its own earlier attempt
-        later(0, event, new ClaimNodeEvent(UUID.randomUUID().toString(), lifeMillis), result);
+        ClaimNodeEvent claim = new ClaimNodeEvent(UUID.randomUUID().toString(), lifeMillis);
+        calls.soon(() -> claim(event, claim, result)); // the thread of the caller may belong to Hazelcast
         return result;
     }
 
     private void claim(String event, ClaimNodeEvent claim, CompletableFuture<Boolean> result) {
-        GridCalls.<Object>start(() -> GridCalls.submit(map, event, claim))
-                .thenApplyAsync(token -> claim.token().equals(GridCalls.deserialized(map, token)), Runnable::run)
-                .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                .whenCompleteAsync(
-                        (won, failure) -> {
-                            if (failure == null) {
-                                result.complete(won);
-                            } else {
-                                repeat(event, claim, result, failure);
-                            }
-                        },
-                        Runnable::run);
-    }
-
-    private void repeat(String event, ClaimNodeEvent claim, CompletableFuture<Boolean> result, Throwable failure) {
-        LOG.debug("no answer yet to the claim of event {}", event, failure);
-        if (stopped.getAsBoolean()) {
-            result.complete(false);
-        } else {
-            later(RETRY_MILLIS, event, claim, result);
-        }
-    }
-
-    // never runs on the caller's thread, which may belong to Hazelcast
-    private void later(long millis, String event, ClaimNodeEvent claim, CompletableFuture<Boolean> result) {
-        try {
-            scheduler.schedule(() -> claim(event, claim, result), millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            result.complete(false); // closed
-        }
+        calls.change(event, claim, (token, failure) -> {
+            if (failure == null || stopped.getAsBoolean()) {
+                result.complete(claim.token().equals(token));
+            } else {
+                LOG.debug("no answer yet to the claim of event {}", event, failure);
+                calls.later(() -> claim(event, claim, result));
+            }
+        });
     }
 }

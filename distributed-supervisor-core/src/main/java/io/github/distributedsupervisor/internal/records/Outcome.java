@@ -22,7 +22,7 @@ public final class Outcome implements RegistrySerialization.Numbered {
         this.current = current;
     }
 
-    static Outcome of(boolean applied, @Nullable ChildRecord current) {
+    public static Outcome of(boolean applied, @Nullable ChildRecord current) {
         return new Outcome(applied, current == null ? null : new RecordValue(current));
     }
 

@@ -64,9 +64,9 @@ public final class RecordValue implements RegistrySerialization.Numbered {
     }
 
     /** Checks a record that was received as a part of another object. Throws an exception when it cannot be read. */
-    static RecordValue complete(@Nullable RecordValue read) throws IOException {
-        if (read == null || !read.isComplete()) {
-            throw new IOException(read == null ? "no record" : read.reason());
+    static @Nullable RecordValue complete(@Nullable RecordValue read) throws IOException {
+        if (read != null && !read.isComplete()) {
+            throw new IOException(read.reason());
         }
         return read;
     }
@@ -95,7 +95,8 @@ public final class RecordValue implements RegistrySerialization.Numbered {
 
     @Override
     public void writeData(ObjectDataOutput out) throws IOException {
-        RecordFormat.write(complete(this).content(), out);
+        complete(this);
+        RecordFormat.write(content(), out);
     }
 
     /**

@@ -7,6 +7,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Instant;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes the records of one supervisor, in the grid and in the store. Methods for one record do not block;
  * their futures complete on the given executor. Methods for many records block.
  */
-public class Registry {
+public class Registry implements Records {
 
     private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
@@ -45,7 +46,8 @@ public class Registry {
             String supervisor,
             int backupCount,
             @Nullable ChildStore store,
-            Executor storeThreads) {}
+            Executor storeThreads,
+            Time time) {}
 
     /**
      * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is the
@@ -75,7 +77,8 @@ public class Registry {
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), store != null);
         this.partitions = hazelcast.getPartitionService();
         String node = hazelcast.getCluster().getLocalMember().getAddress().toString();
-        this.stored = store == null ? null : new StoreClient(store, node, place.storeThreads(), scheduler);
+        this.stored =
+                store == null ? null : new StoreClient(store, node, place.storeThreads(), scheduler, place.time());
         this.executor = executor;
         this.grid = new GridRecords(map, executor, scheduler, stopped);
         this.all = new ManyRecords(map);
@@ -100,17 +103,14 @@ public class Registry {
         return grid.readUntilAnswered(name);
     }
 
-    /**
-     * Changes a record if it still has the expected revision. If the answer is lost, reads the record to find out
-     * whether the change was applied. The future completes when the grid has the record. With a store, it also waits
-     * for the store, but only for a short time: see {@link Outcome#stored}. The future fails only when the supervisor
-     * stops.
-     */
+    @Override
     public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
         return compareAndSet(expected, update, Condition.NONE);
     }
 
-    /** Like {@link #compareAndSet(ChildRecord, ChildRecord)}, with a condition. */
+    /**
+     * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the record to find out whether the change was applied. The future completes when the grid has the record. With a store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
+     */
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
         return save(grid.change(expected, update, condition), (store, record) -> store.save(record));
@@ -218,10 +218,7 @@ public class Registry {
         }
     }
 
-    /**
-     * Saves a record only in the store. Used when the last node shuts down, because the grid is then lost. Fails when
-     * the store does not save the record, or when there is no store.
-     */
+    @Override
     public CompletableFuture<Boolean> saveLast(ChildRecord last) {
         return stored == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("no store"))

@@ -5,7 +5,6 @@ import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import java.io.IOException;
 import java.util.Map.Entry;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a {@link CompareAndSet} on a backup: sets the value that the owner of the record has set. */
@@ -15,13 +14,13 @@ final class Replace implements EntryProcessor<String, RecordValue, Outcome>, Reg
 
     Replace() {}
 
-    Replace(RecordValue value) {
+    Replace(@Nullable RecordValue value) {
         this.value = value;
     }
 
     @Override
     public @Nullable Outcome process(Entry<String, RecordValue> entry) {
-        entry.setValue(Objects.requireNonNull(value));
+        entry.setValue(value);
         return null;
     }
 

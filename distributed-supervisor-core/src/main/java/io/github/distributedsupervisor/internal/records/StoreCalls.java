@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,7 +25,7 @@ final class StoreCalls {
      * When a call that hangs is interrupted. This is much later than its time limit, because an interruption can close
      * an embedded database for the whole application.
      */
-    private static final long INTERRUPT_SECONDS = 30;
+    private static final long INTERRUPT_MILLIS = 30_000;
 
     private final ChildStore store;
     private final Executor threads;
@@ -38,7 +39,7 @@ final class StoreCalls {
 
     /**
      * @param threads run the calls; when all of them are busy, further calls fail at once
-     * @param scheduler interrupts calls that hang
+     * @param scheduler ends the wait for calls that hang, and interrupts them
      */
     StoreCalls(ChildStore store, Executor threads, ScheduledExecutorService scheduler) {
         this.store = store;
@@ -68,7 +69,7 @@ final class StoreCalls {
         result.whenCompleteAsync(
                 (value, failure) -> {
                     if (failure instanceof TimeoutException) {
-                        interruptLater(task);
+                        later(INTERRUPT_MILLIS, () -> task.cancel(true));
                         then.accept(null, new TimeoutException("no answer within " + limitMillis + " ms"));
                     } else {
                         then.accept(value, failure);
@@ -78,11 +79,26 @@ final class StoreCalls {
         underWay.incrementAndGet();
         try {
             execute(task);
-            result.orTimeout(limitMillis, TimeUnit.MILLISECONDS);
+            unlessDone(result, limitMillis, () -> result.completeExceptionally(new TimeoutException()));
         } catch (RejectedExecutionException | OutOfMemoryError e) { // the error means that no thread can be created
             underWay.decrementAndGet();
             result.completeExceptionally(
                     new IllegalStateException("all threads for the store are waiting for earlier calls", e));
+        }
+    }
+
+    /** Runs an action if a future is not complete after some time. Does nothing when the supervisor is closed. */
+    void unlessDone(CompletableFuture<?> future, long millis, Runnable action) {
+        Future<?> limit = later(millis, action);
+        future.whenCompleteAsync((value, failure) -> limit.cancel(false), Runnable::run);
+    }
+
+    /** The action keeps its record in memory until it has run or is cancelled. */
+    Future<?> later(long millis, Runnable action) {
+        try {
+            return scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e); // closed
         }
     }
 
@@ -107,14 +123,6 @@ final class StoreCalls {
             }
         } finally {
             next.remove();
-        }
-    }
-
-    private void interruptLater(FutureTask<?> task) {
-        try {
-            scheduler.schedule(() -> task.cancel(true), INTERRUPT_SECONDS, TimeUnit.SECONDS);
-        } catch (RejectedExecutionException e) {
-            task.cancel(true); // closed
         }
     }
 }

@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +33,6 @@ import org.slf4j.LoggerFactory;
 final class StoreClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
-    private static final Time TIME = Time.SYSTEM;
     // fewer than the connections of a typical pool, because the application uses them too
     private static final int AT_ONCE = 8;
     /**
@@ -59,8 +56,8 @@ final class StoreClient {
     private static final List<String> NO_CHILD = List.of("distributed-supervisor-nobody");
 
     private final String node;
+    private final Time time;
     private final StoreCalls calls;
-    private final ScheduledExecutorService scheduler;
     /** By name, oldest first. */
     private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
 
@@ -72,16 +69,16 @@ final class StoreClient {
     private @Nullable Throwable unavailable;
 
     private long unavailableSinceMillis;
-    private long heardMillis = TIME.millis();
+    private long heardMillis;
     /** When the last check ended. */
-    private long checkedMillis = heardMillis;
+    private long checkedMillis;
     /** When the store last began to answer again. */
-    private long backMillis = heardMillis - RECENTLY_MILLIS;
+    private long backMillis;
 
     /** The newest record of a name that is not saved yet, and the callers that wait for it. */
-    private static final class Unsaved {
+    private final class Unsaved {
         final String name;
-        long sinceMillis = TIME.millis();
+        long sinceMillis = time.millis();
         /** Null when the name must be deleted from the store. */
         @Nullable
         ChildRecord record;
@@ -121,10 +118,13 @@ final class StoreClient {
      * @param threads run the calls of the store
      * @param scheduler schedules retries
      */
-    StoreClient(ChildStore store, String node, Executor threads, ScheduledExecutorService scheduler) {
+    StoreClient(ChildStore store, String node, Executor threads, ScheduledExecutorService scheduler, Time time) {
         this.node = node;
+        this.time = time;
+        this.heardMillis = time.millis();
+        this.checkedMillis = heardMillis;
+        this.backMillis = heardMillis - RECENTLY_MILLIS;
         this.calls = new StoreCalls(store, threads, scheduler);
-        this.scheduler = scheduler;
     }
 
     /** Creates a reader for the same store. */
@@ -140,7 +140,9 @@ final class StoreClient {
      * @return completes after a short time: true when the record is saved, false when it will be saved later
      */
     CompletableFuture<Boolean> save(ChildRecord record) {
-        return add(record, false).completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        CompletableFuture<Boolean> saved = add(record, false);
+        calls.unlessDone(saved, PATIENCE_MILLIS, () -> saved.complete(false));
+        return saved;
     }
 
     /**
@@ -152,8 +154,7 @@ final class StoreClient {
         if (isUnavailable()) { // perhaps it answers again
             ask().whenCompleteAsync((noAnswer, never) -> refuse(record, saved, noAnswer), Runnable::run);
         }
-        Future<?> limit = later(SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
-        saved.whenCompleteAsync((done, failure) -> limit.cancel(false), Runnable::run);
+        calls.unlessDone(saved, SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
         return saved;
     }
 
@@ -216,7 +217,7 @@ final class StoreClient {
     private void saveReady() {
         for (Attempt attempt = begin(); attempt != null; attempt = begin()) {
             Attempt begun = attempt;
-            Future<?> check = later(PATIENCE_MILLIS, () -> {
+            Future<?> check = calls.later(PATIENCE_MILLIS, () -> {
                 if (isUnderWay(begun)) {
                     ask();
                 }
@@ -268,7 +269,7 @@ final class StoreClient {
 
     private void saved(Attempt attempt) {
         synchronized (this) {
-            heardMillis = TIME.millis();
+            heardMillis = time.millis();
             if (!attempts.remove(attempt)) {
                 return; // cancelled before, so it is saved a second time, which is harmless
             }
@@ -314,7 +315,7 @@ final class StoreClient {
                     failure(entry.name, failure).getMessage());
         }
         answer(attempt.waiters, failure);
-        later(FIRST_RETRY_MILLIS << Math.min(refusals, MOST_DOUBLINGS), () -> retry(entry));
+        calls.later(FIRST_RETRY_MILLIS << Math.min(refusals, MOST_DOUBLINGS), () -> retry(entry));
         saveReady();
     }
 
@@ -374,7 +375,7 @@ final class StoreClient {
         List<CompletableFuture<@Nullable Throwable>> asked;
         boolean again = false;
         synchronized (this) {
-            checkedMillis = TIME.millis();
+            checkedMillis = time.millis();
             asked = List.copyOf(questions);
             questions.clear();
             if (failure == null) {
@@ -390,7 +391,7 @@ final class StoreClient {
         }
         asked.forEach(each -> each.complete(failure));
         if (again) {
-            later(ASK_AGAIN_MILLIS, this::askAgain);
+            calls.later(ASK_AGAIN_MILLIS, this::askAgain);
         }
         saveReady();
     }
@@ -405,14 +406,14 @@ final class StoreClient {
 
     /** Whether the store did not answer and must not be asked again yet. */
     private boolean isTooEarly() {
-        long since = TIME.millis() - checkedMillis;
+        long since = time.millis() - checkedMillis;
         return unavailable != null && since < askAgainMillis(calls.underWay()) - ASK_AGAIN_MILLIS;
     }
 
     private void askAgain() {
         synchronized (this) {
             if (isTooEarly()) {
-                later(ASK_AGAIN_MILLIS, this::askAgain);
+                calls.later(ASK_AGAIN_MILLIS, this::askAgain);
                 return;
             }
             asksAgain = false;
@@ -423,7 +424,7 @@ final class StoreClient {
     }
 
     private void setAvailable() {
-        heardMillis = TIME.millis();
+        heardMillis = time.millis();
         if (unavailable != null) {
             LOG.info("the store answers again; {} records are saved now", unsaved.size());
             unavailable = null;
@@ -437,7 +438,7 @@ final class StoreClient {
      */
     private void setUnavailable(Throwable failure, List<Waiter> waiters) {
         if (unavailable == null) {
-            unavailableSinceMillis = TIME.millis();
+            unavailableSinceMillis = time.millis();
             LOG.warn(
                     "the store of node {} does not answer; children keep running, and changes are saved"
                             + " when it answers again: {}",
@@ -465,14 +466,14 @@ final class StoreClient {
      * all records.
      */
     synchronized boolean wasUnavailableRecently() {
-        return unavailable != null || TIME.millis() - backMillis < RECENTLY_MILLIS;
+        return unavailable != null || time.millis() - backMillis < RECENTLY_MILLIS;
     }
 
     /** Checks whether the store answers, if nothing was saved recently. Called every few seconds. */
     void checkIfSilent() {
         boolean silent;
         synchronized (this) {
-            silent = unavailable == null && TIME.millis() - heardMillis > PATIENCE_MILLIS;
+            silent = unavailable == null && time.millis() - heardMillis > PATIENCE_MILLIS;
         }
         if (silent) {
             ask();
@@ -480,7 +481,7 @@ final class StoreClient {
     }
 
     synchronized NodeReport.Store report() {
-        long now = TIME.millis();
+        long now = time.millis();
         long since = unsaved.isEmpty() ? now : unsaved.values().iterator().next().sinceMillis;
         if (unavailable != null) {
             since = unavailableSinceMillis;
@@ -493,15 +494,6 @@ final class StoreClient {
     }
 
     // ---- helpers
-
-    /** The action keeps its record in memory until it has run or is cancelled. */
-    private Future<?> later(long millis, Runnable action) {
-        try {
-            return scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(e); // closed
-        }
-    }
 
     private static StoredChild describe(ChildRecord record) {
         return new StoredChild(

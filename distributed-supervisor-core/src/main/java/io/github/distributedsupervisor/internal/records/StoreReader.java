@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -91,14 +92,14 @@ final class StoreReader {
         return await(result);
     }
 
-    /** Waits for an answer. This ends, because each call has a time limit. */
+    /** Waits for an answer. The calls have shorter time limits, but these end with the supervisor. */
     private <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.get();
+            return answer.get(2 * NAMES_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RecordStoreException("interrupted while node " + node + " read its store", e);
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | TimeoutException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new RecordStoreException("the store of node " + node + " cannot be read: " + cause, cause);
         }

@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of a node. */
-public interface Threads {
-
-    /** The control thread. It starts, stops and moves the children of this node. Nothing may block it. */
-    Executor control();
+public interface Threads extends ControlThread {
 
     /** The control thread if its current task takes so long that nobody should wait for it, otherwise null. */
     @Nullable
@@ -20,9 +17,6 @@ public interface Threads {
     default boolean controlHangs() {
         return hangingControl() != null;
     }
-
-    /** Runs timers. Their tasks must be short. */
-    ScheduledExecutorService scheduler();
 
     /** Completes with true when the action succeeds in time, and with false when it fails or the time is over. */
     default CompletableFuture<Boolean> within(long millis, CompletableFuture<?> action) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -33,7 +34,8 @@ class WaitingRequestsTest {
 
     @Test
     void largeComparisonsAreRefusedUntilMemoryIsFree() {
-        ChildQueries queries = new ChildQueries(null, null, null, null, null, null, hanging);
+        ChildQueries queries =
+                new ChildQueries(new NodeContext(null, null, null, null, hanging, null, null, null), null, null, null);
         Map<String, Long> names = new HashMap<>();
         for (long i = 0; i < 100_000; i++) {
             names.put("child-" + i, i);

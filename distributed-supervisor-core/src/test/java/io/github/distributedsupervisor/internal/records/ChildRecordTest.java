@@ -12,23 +12,23 @@ class ChildRecordTest {
 
     @Test
     void firstIncarnationIsTheCurrentTime() {
-        assertThat(Records.created(5_000).incarnation()).isEqualTo(5_000);
+        assertThat(TestRecords.created(5_000).incarnation()).isEqualTo(5_000);
     }
 
     @Test
     void incarnationGrowsWhenClockGoesBack() {
-        ChildRecord first = Records.created(5_000);
+        ChildRecord first = TestRecords.created(5_000);
 
         assertThat(first.claimedBy("node-b", 5_000).incarnation()).isEqualTo(5_001);
         assertThat(first.claimedBy("node-b", 1).incarnation()).isEqualTo(5_001);
-        assertThat(first.restarting(Records.history(1, "crash"), 1).incarnation())
+        assertThat(first.restarting(TestRecords.history(1, "crash"), 1).incarnation())
                 .isEqualTo(5_001);
     }
 
     @Test
     void keepsTheIncarnationThroughARemoval() {
-        ChildRecord removed = Records.created(5_000).running(5_001).removed(null, 5_002);
-        ChildRecord again = ChildRecord.create(Records.SPEC, removed, "node-b", UUID.randomUUID(), 1);
+        ChildRecord removed = TestRecords.created(5_000).running(5_001).removed(null, 5_002);
+        ChildRecord again = ChildRecord.create(TestRecords.SPEC, removed, "node-b", UUID.randomUUID(), 1);
 
         assertThat(removed.live()).isFalse();
         assertThat(removed.incarnation()).isEqualTo(5_000);
@@ -39,7 +39,7 @@ class ChildRecordTest {
     @Test
     void incarnationNeverDecreases() {
         Random random = new Random(1);
-        ChildRecord record = Records.created(1_000);
+        ChildRecord record = TestRecords.created(1_000);
         for (int i = 0; i < 10_000; i++) {
             long now = random.nextInt(100_000);
             int how = random.nextInt(11);
@@ -58,27 +58,27 @@ class ChildRecordTest {
         return switch (how) {
             case 0 -> record.claimedBy("node-b", now);
             case 1 -> record.running(now);
-            case 2 -> record.restarting(Records.history(3, "crash"), now);
+            case 2 -> record.restarting(TestRecords.history(3, "crash"), now);
             case 3 -> record.stopping(now);
             case 4 -> record.released("node-c", null, now);
-            case 5 -> record.removed(Records.failure("gone"), now);
-            case 6 -> record.quarantined(Records.history(3, "crash"), now);
+            case 5 -> record.removed(TestRecords.failure("gone"), now);
+            case 6 -> record.quarantined(TestRecords.history(3, "crash"), now);
             case 7 -> record.passive(null, now);
             case 8 -> record.resumed("node-c", now);
             case 9 -> record.checkpointed(new byte[0]);
-            default -> ChildRecord.create(Records.SPEC, record, "node-a", UUID.randomUUID(), now);
+            default -> ChildRecord.create(TestRecords.SPEC, record, "node-a", UUID.randomUUID(), now);
         };
     }
 
     @Test
     void keepsStateUntilThereIsNewOne() {
         byte[] state = {7};
-        ChildRecord released = Records.created(1).running(2).released("node-b", state, 3);
+        ChildRecord released = TestRecords.created(1).running(2).released("node-b", state, 3);
 
         assertThat(released.state()).isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4)
                         .running(5)
-                        .restarting(Records.history(1, "crash"), 6)
+                        .restarting(TestRecords.history(1, "crash"), 6)
                         .state())
                 .isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4).released(null, null, 7).state())
@@ -92,7 +92,7 @@ class ChildRecordTest {
 
     @Test
     void hasNoHostWhenReleasedOrRemoved() {
-        ChildRecord running = Records.created(1).running(2);
+        ChildRecord running = TestRecords.created(1).running(2);
 
         assertThat(running.hostedBy("node-a")).isTrue();
         assertThat(running.hostedBy("node-b")).isFalse();
@@ -104,7 +104,7 @@ class ChildRecordTest {
 
     @Test
     void isEstablishedOnceItRan() {
-        ChildRecord created = Records.created(1);
+        ChildRecord created = TestRecords.created(1);
 
         assertThat(created.established()).isFalse();
         assertThat(created.claimedBy("node-b", 2).established()).isFalse();
@@ -113,22 +113,22 @@ class ChildRecordTest {
 
     @Test
     void movesKeepHistoryAndRemovalClearsIt() {
-        ChildRecord moved = Records.created(1)
+        ChildRecord moved = TestRecords.created(1)
                 .running(2)
-                .restarting(Records.history(1, "first"), 3)
+                .restarting(TestRecords.history(1, "first"), 3)
                 .released("node-b", null, 4)
                 .claimedBy("node-b", 5)
                 .running(6);
 
         assertThat(moved.history().restarts()).isEqualTo(1);
-        ChildRecord removed = moved.removed(Records.failure("last"), 7);
+        ChildRecord removed = moved.removed(TestRecords.failure("last"), 7);
         assertThat(removed.history()).isEqualTo(RestartHistory.NONE);
         assertThat(removed.spec().arguments()).isEmpty();
     }
 
     @Test
     void longRunBeforeMoveForgetsEarlierCrashes() {
-        ChildRecord crashed = Records.created(1).running(2).restarting(Records.history(8, "no database"), 3);
+        ChildRecord crashed = TestRecords.created(1).running(2).restarting(TestRecords.history(8, "no database"), 3);
         ChildRecord running = crashed.running(4);
 
         assertThat(running.released("node-b", null, 5_000).history().failures()).isEqualTo(8);
@@ -139,7 +139,7 @@ class ChildRecordTest {
 
     @Test
     void removedRecordTellsWhyStartFailed() {
-        ChildRecord failed = Records.created(1).removed(Records.failure("no port"), 2);
+        ChildRecord failed = TestRecords.created(1).removed(TestRecords.failure("no port"), 2);
 
         assertThat(failed.failedToStart()).isTrue();
         assertThat(failed.history().lastFailures())
@@ -149,8 +149,9 @@ class ChildRecordTest {
 
     @Test
     void quarantineAndSleepKeepNameAndState() {
-        ChildRecord running = Records.created(1).running(2).checkpointed(new byte[] {7});
-        for (ChildRecord resting : List.of(running.quarantined(Records.history(1, "x"), 4), running.passive(null, 4))) {
+        ChildRecord running = TestRecords.created(1).running(2).checkpointed(new byte[] {7});
+        for (ChildRecord resting :
+                List.of(running.quarantined(TestRecords.history(1, "x"), 4), running.passive(null, 4))) {
             assertThat(resting.live()).isTrue();
             assertThat(resting.host()).isNull();
             assertThat(resting.resumed("node-b", 5).claimedBy("node-b", 6).state())
@@ -161,7 +162,7 @@ class ChildRecordTest {
 
     @Test
     void isReleasedWhenCreatedWithoutHost() {
-        ChildRecord waiting = ChildRecord.create(Records.SPEC, null, null, UUID.randomUUID(), 1);
+        ChildRecord waiting = ChildRecord.create(TestRecords.SPEC, null, null, UUID.randomUUID(), 1);
         assertThat(waiting.phase()).isEqualTo(Phase.RELEASED);
         assertThat(waiting.live()).isTrue();
     }
@@ -171,12 +172,12 @@ class ChildRecordTest {
     private static final long WELL = PoisonSuspicion.WELL_MILLIS;
 
     private static ChildRecord suspected(ChildRecord record) {
-        return record.suspected(7, Records.failure("node lost"), 100);
+        return record.suspected(7, TestRecords.failure("node lost"), 100);
     }
 
     @Test
     void suspicionSurvivesClaimsAndMoves() {
-        ChildRecord once = suspected(Records.created(1));
+        ChildRecord once = suspected(TestRecords.created(1));
         assertThat(once.underSuspicion()).isTrue();
         assertThat(once.history().suspicion()).isEqualTo(new PoisonSuspicion(1, "node-a", 7, false));
 
@@ -192,7 +193,7 @@ class ChildRecordTest {
     @Test
     void longRunClearsSuspicion() {
         ChildRecord elsewhere =
-                suspected(Records.created(1)).claimedBy("node-b", 2).running(3);
+                suspected(TestRecords.created(1)).claimedBy("node-b", 2).running(3);
 
         assertThat(elsewhere
                         .released("node-c", null, 3 + WELL)
@@ -214,29 +215,31 @@ class ChildRecordTest {
 
     @Test
     void isSuspectedWhenAbandonedRightAfterStart() {
-        ChildRecord running = Records.created(1).running(2);
+        ChildRecord running = TestRecords.created(1).running(2);
 
-        ChildRecord young = running.abandoned(WELL - 1, Records.failure("abandoned"));
+        ChildRecord young = running.abandoned(WELL - 1, TestRecords.failure("abandoned"));
         assertThat(young.history().suspicion()).isEqualTo(new PoisonSuspicion(1, "node-a", WELL - 1, false));
         assertThat(young.history().lastFailure()).isNotNull();
         assertThat(young.claimedBy("node-b", 4).history().suspicion().deaths()).isEqualTo(1);
-        ChildRecord old = running.abandoned(WELL, Records.failure("abandoned"));
+        ChildRecord old = running.abandoned(WELL, TestRecords.failure("abandoned"));
         assertThat(old.history().suspicion()).isEqualTo(PoisonSuspicion.NONE);
     }
 
     @Test
     void longerRunRestartsSuspicionCount() {
-        ChildRecord once = suspected(Records.created(1)).claimedBy("node-b", 2).running(3);
+        ChildRecord once =
+                suspected(TestRecords.created(1)).claimedBy("node-b", 2).running(3);
 
-        ChildRecord longer = once.suspected(7 + PoisonSuspicion.NOTICE_MILLIS, Records.failure("node lost"), 100);
+        ChildRecord longer = once.suspected(7 + PoisonSuspicion.NOTICE_MILLIS, TestRecords.failure("node lost"), 100);
         assertThat(longer.history().suspicion().deaths()).isEqualTo(1);
-        ChildRecord aboutAsLong = once.suspected(6 + PoisonSuspicion.NOTICE_MILLIS, Records.failure("node lost"), 100);
+        ChildRecord aboutAsLong =
+                once.suspected(6 + PoisonSuspicion.NOTICE_MILLIS, TestRecords.failure("node lost"), 100);
         assertThat(aboutAsLong.history().suspicion().deaths()).isEqualTo(2);
     }
 
     @Test
     void isTrustedForOneStartAfterMove() {
-        ChildRecord moved = Records.created(1).running(2).released("node-b", null, 2 + WELL);
+        ChildRecord moved = TestRecords.created(1).running(2).released("node-b", null, 2 + WELL);
         ChildRecord starting = moved.claimedBy("node-b", 3);
         assertThat(starting.history().suspicion()).isEqualTo(PoisonSuspicion.TRUSTED);
 
@@ -247,7 +250,7 @@ class ChildRecordTest {
 
     @Test
     void releaseFromQuarantineClearsSuspicion() {
-        ChildRecord twice = suspected(suspected(Records.created(1)).claimedBy("node-b", 2));
+        ChildRecord twice = suspected(suspected(TestRecords.created(1)).claimedBy("node-b", 2));
         ChildRecord quarantined = twice.quarantined(twice.history(), 3);
 
         assertThat(quarantined.resumed("node-c", 4).history().suspicion()).isEqualTo(PoisonSuspicion.NONE);
@@ -255,14 +258,14 @@ class ChildRecordTest {
 
     @Test
     void checkpointAndPinKeepChangeTime() {
-        ChildRecord running = Records.created(1).running(2);
+        ChildRecord running = TestRecords.created(1).running(2);
         assertThat(running.checkpointed(new byte[0]).changedAt()).isEqualTo(2);
         assertThat(running.pinned(null).changedAt()).isEqualTo(2);
     }
 
     @Test
     void knowsWhenItMovedLast() {
-        ChildRecord first = Records.created(1).running(2);
+        ChildRecord first = TestRecords.created(1).running(2);
         assertThat(first.history().movedAt()).isZero();
         assertThat(first.claimedBy("node-a", 3).history().movedAt()).isZero();
         assertThat(first.released("node-b", null, 4)
@@ -276,7 +279,7 @@ class ChildRecordTest {
 
     @Test
     void hidesArgumentsAndStateFromLogs() {
-        ChildRecord record = Records.created(1).running(2).checkpointed(new byte[] {1, 2, 3});
+        ChildRecord record = TestRecords.created(1).running(2).checkpointed(new byte[] {1, 2, 3});
         assertThat(record.spec().arguments()).isNotNull();
         assertThat(record.toString())
                 .contains("room-1", "RUNNING", "node-a")

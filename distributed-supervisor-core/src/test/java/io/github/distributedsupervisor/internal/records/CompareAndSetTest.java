@@ -23,7 +23,7 @@ class CompareAndSetTest {
 
     @Test
     void createsARecordWhereThereIsNone() {
-        ChildRecord created = Records.created(1);
+        ChildRecord created = TestRecords.created(1);
         CompareAndSet change = new CompareAndSet(null, created);
         Outcome outcome = change.complete(change.process(entry));
 
@@ -35,7 +35,7 @@ class CompareAndSetTest {
 
     @Test
     void answerToCheckpointOmitsState() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         CompareAndSet change = new CompareAndSet(first, first.checkpointed(new byte[100_000]));
 
         Outcome answer = copyOf(change).process(entry);
@@ -48,8 +48,8 @@ class CompareAndSetTest {
 
     @Test
     void createsNothingWhereThereIsARecord() {
-        ChildRecord first = apply(null, Records.created(1));
-        Outcome outcome = new CompareAndSet(null, Records.created(2)).process(entry);
+        ChildRecord first = apply(null, TestRecords.created(1));
+        Outcome outcome = new CompareAndSet(null, TestRecords.created(2)).process(entry);
 
         assertThat(outcome.applied()).isFalse();
         assertThat(outcome.current()).isEqualTo(first);
@@ -58,7 +58,7 @@ class CompareAndSetTest {
 
     @Test
     void incrementsTheRevisionWithEachChange() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord second = apply(first, first.running(2));
         ChildRecord third = apply(second, second.stopping(3));
 
@@ -67,7 +67,7 @@ class CompareAndSetTest {
 
     @Test
     void refusesChangeOfOlderRevision() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord second = apply(first, first.running(2));
         CompareAndSet stale = new CompareAndSet(first, first.claimedBy("node-b", 3));
         Outcome outcome = stale.process(entry);
@@ -80,7 +80,7 @@ class CompareAndSetTest {
 
     @Test
     void refusesChangeOfDifferentRecordWithSameRevision() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord here = apply(first, first.running(2));
         ChildRecord onTheOtherSide = first.running(3).withRevision(here.revision());
 
@@ -92,7 +92,7 @@ class CompareAndSetTest {
 
     @Test
     void refusesChangeOfMissingRecord() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         map.clear();
         Outcome outcome = new CompareAndSet(first, first.running(2)).process(entry);
 
@@ -103,7 +103,7 @@ class CompareAndSetTest {
 
     @Test
     void repeatedChangeIsAppliedOnce() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         CompareAndSet change = new CompareAndSet(first, first.running(2));
         Outcome once = change.complete(change.process(entry));
         Outcome twice = copyOf(change).process(entry);
@@ -115,7 +115,7 @@ class CompareAndSetTest {
 
     @Test
     void backupsReceiveValueInsteadOfChange() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         CompareAndSet change = new CompareAndSet(first, first.running(2));
         change.process(entry);
         Map<String, RecordValue> backup = new HashMap<>();
@@ -129,7 +129,7 @@ class CompareAndSetTest {
 
     @Test
     void repeatedChangeSendsValueToBackupsAgain() {
-        CompareAndSet change = new CompareAndSet(null, Records.created(1));
+        CompareAndSet change = new CompareAndSet(null, TestRecords.created(1));
         change.process(entry);
         CompareAndSet repeated = copyOf(change);
         repeated.process(entry);
@@ -141,7 +141,7 @@ class CompareAndSetTest {
 
     @Test
     void rewrittenLostRecordKeepsItsIncarnation() {
-        ChildRecord first = apply(null, Records.created(1));
+        ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord second = apply(first, first.running(2));
         map.clear();
         ChildRecord again = apply(null, second.rewrittenOver(null, 3));
@@ -151,23 +151,24 @@ class CompareAndSetTest {
     }
 
     @Test
-    void deletesRemovedRecordOnlyAtItsRevision() {
-        ChildRecord first = apply(null, Records.created(1));
-        new Purge(first.revision()).process(entry);
-        assertThat(map).as("a live record").hasSize(1);
-
+    void deletesOnlyTheExpectedRecordAlsoOnBackups() {
+        ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord tombstone = apply(first, first.removed(null, 2));
-        new Purge(tombstone.revision() - 1).process(entry);
+        new CompareAndSet(first, null).process(entry);
         assertThat(map).as("another revision").hasSize(1);
 
-        copyOf(new Purge(tombstone.revision())).process(entry);
-        new Purge(tombstone.revision()).process(entry);
+        CompareAndSet deletion = copyOf(new CompareAndSet(tombstone, null));
+        deletion.process(entry);
         assertThat(map).isEmpty();
+
+        apply(null, first);
+        copyOf((Replace) deletion.getBackupProcessor()).process(entry);
+        assertThat(map).as("a backup").isEmpty();
     }
 
     @Test
     void serializesNulls() {
-        ChildRecord bare = Records.created(1).removed(null, 2);
+        ChildRecord bare = TestRecords.created(1).removed(null, 2);
 
         assertThat(copyOf(new RecordValue(bare)).content())
                 .usingRecursiveComparison()
@@ -177,7 +178,7 @@ class CompareAndSetTest {
     @Test
     void serializesEveryPhase() {
         for (Phase phase : Phase.values()) {
-            ChildRecord r = Records.created(1);
+            ChildRecord r = TestRecords.created(1);
             ChildRecord record = new ChildRecord(
                     r.spec(),
                     3,
@@ -189,7 +190,7 @@ class CompareAndSetTest {
                     r.startId(),
                     true,
                     new byte[0],
-                    Records.history(6, ""),
+                    TestRecords.history(6, ""),
                     7);
             assertThat(copyOf(new RecordValue(record)).content())
                     .usingRecursiveComparison()
@@ -203,7 +204,7 @@ class CompareAndSetTest {
         assertThat(nothing.applied()).isFalse();
         assertThat(nothing.current()).isNull();
 
-        ChildRecord record = Records.created(1);
+        ChildRecord record = TestRecords.created(1);
         Outcome something = copyOf(Outcome.of(true, record));
         assertThat(something.applied()).isTrue();
         assertThat(something.current()).usingRecursiveComparison().isEqualTo(record);

@@ -57,7 +57,7 @@ class GridRecordsTest {
                     Runnable::run,
                     scheduler,
                     () -> false);
-            CompletableFuture<Outcome> outcome = records.change(null, Records.created(1), Registry.Condition.NONE);
+            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Registry.Condition.NONE);
 
             records.memberLeft();
 
@@ -76,7 +76,7 @@ class GridRecordsTest {
         ScheduledExecutorService scheduler = new NoTimeouts();
         CompletableFuture<Void> end = new CompletableFuture<>();
         try {
-            ChildRecord record = Records.created(1);
+            ChildRecord record = TestRecords.created(1);
             Partition partition = first.getPartitionService().getPartition(record.name());
             await().until(() ->
                     partition.getOwner() != null && first.getPartitionService().isClusterSafe());

@@ -21,7 +21,7 @@ class IdleRemindersTest {
 
     @Test
     void idleRemindersCostLittle() throws IOException {
-        StoredSpec spec = Records.SPEC;
+        StoredSpec spec = TestRecords.SPEC;
         ChildRecord without = ChildRecord.create(spec, null, "node", new UUID(1, 2), 3);
         ChildRecord with =
                 without.withSpec(spec.withRuns(List.of(PlannedRun.reminder("trial-over", Long.MAX_VALUE - 1, null))));

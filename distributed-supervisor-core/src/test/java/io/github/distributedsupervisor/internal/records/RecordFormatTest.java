@@ -56,7 +56,7 @@ class RecordFormatTest {
                     1,
                     2,
                     List.of(11L, 12L),
-                    List.of(Records.failure("broken")),
+                    List.of(TestRecords.failure("broken")),
                     new PoisonSuspicion(1, "node-c", 1_234, false),
                     TIME),
             TIME + 1);

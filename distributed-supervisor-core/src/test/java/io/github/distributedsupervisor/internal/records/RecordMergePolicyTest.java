@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 /** Shows that an unreadable value does not stop a merge, which would lose the other records. */
 class RecordMergePolicyTest {
 
-    private static final String NAME = Records.SPEC.name();
+    private static final String NAME = TestRecords.SPEC.name();
 
-    private final MergingEntry<String, RecordValue> good = new Entry(new RecordValue(Records.created(1)));
+    private final MergingEntry<String, RecordValue> good = new Entry(new RecordValue(TestRecords.created(1)));
     private final MergingEntry<String, RecordValue> bad = new Entry(null);
 
     /** An entry. It cannot be read when its value is null. */

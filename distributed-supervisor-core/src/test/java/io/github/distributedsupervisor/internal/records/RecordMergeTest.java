@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
-import static io.github.distributedsupervisor.internal.records.Records.SPEC;
+import static io.github.distributedsupervisor.internal.records.TestRecords.SPEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ class RecordMergeTest {
     void failedStartDoesNotRemoveRunningChild() {
         ChildRecord starting = ChildRecord.create(SPEC, null, "a", START, 1_000);
         ChildRecord running = starting.running(1_001);
-        ChildRecord failed = starting.claimedBy("b", 5_000).removed(Records.failure("no port"), 5_001);
+        ChildRecord failed = starting.claimedBy("b", 5_000).removed(TestRecords.failure("no port"), 5_001);
 
         ChildRecord onTheSmaller = RecordMerge.merge(failed, running, false);
         ChildRecord onTheLarger = RecordMerge.merge(running, failed, false);
@@ -145,8 +145,8 @@ class RecordMergeTest {
     @Test
     void childTerminatedAfterFailureStaysRemoved() {
         ChildRecord starting = ChildRecord.create(SPEC, null, "a", START, 1_000);
-        ChildRecord terminated =
-                starting.suspected(1, Records.failure("its node died"), 5_000).removed(null, 6_000);
+        ChildRecord terminated = starting.suspected(1, TestRecords.failure("its node died"), 5_000)
+                .removed(null, 6_000);
 
         assertThat(RecordMerge.merge(terminated, starting.running(1_001), false).live())
                 .isFalse();
@@ -157,7 +157,7 @@ class RecordMergeTest {
         ChildRecord starting = ChildRecord.create(SPEC, null, "a", START, 1_000);
         ChildRecord running = starting.running(1_001);
         ChildRecord terminated = starting.claimedBy("b", 5_000)
-                .removed(Records.failure("no port"), 5_001)
+                .removed(TestRecords.failure("no port"), 5_001)
                 .terminated(5_002);
 
         assertThat(RecordMerge.merge(terminated, running, false).live()).isFalse();

@@ -52,16 +52,16 @@ public final class RegistryModel {
      * Merges a record of the smaller side of a split into this model.
      *
      * @param raises false to keep a live record of the larger side unchanged, with its incarnation
-     * @param keepsGraves false to let a live record win over a removed one
+     * @param keepsTombstones false to let a live record win over a removed one
      * @param keepsStarts false to ignore whether the child has run on the smaller side
      * @param quorum whether children run only with a quorum
      */
     public ChildRecord merge(
-            ChildRecord merging, boolean raises, boolean keepsGraves, boolean keepsStarts, boolean quorum) {
+            ChildRecord merging, boolean raises, boolean keepsTombstones, boolean keepsStarts, boolean quorum) {
         ChildRecord larger = read(merging.name());
         ChildRecord smaller = keepsStarts || larger == null ? merging : merging.withEstablished(larger.established());
         ChildRecord merged;
-        if (!keepsGraves && larger != null && larger.live() != smaller.live()) {
+        if (!keepsTombstones && larger != null && larger.live() != smaller.live()) {
             merged = larger.live() ? larger : RecordMerge.merge(null, smaller, quorum);
         } else {
             merged = RecordMerge.merge(larger, smaller, quorum);

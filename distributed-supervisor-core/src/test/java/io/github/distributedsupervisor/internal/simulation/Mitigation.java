@@ -29,7 +29,7 @@ public enum Mitigation {
     HOST_ALIVE("a child is claimed only when its host is not a member any more", SAME_INCARNATION),
     STILL_TOGETHER("a claim decided before a split is not written after it"),
     ONCE_ON_A_NODE("an instance that has left a node does not start there again"),
-    BURY_WHEN_GONE("a record is not removed while its instance still exists on this node"),
+    REMOVE_WHEN_GONE("a record is not removed while its instance still exists on this node"),
     LAPSE("children that wait for a new lease continue when it comes"),
     BEFORE_IT_CAME("a new node also waits for leases that were confirmed before it joined");
 

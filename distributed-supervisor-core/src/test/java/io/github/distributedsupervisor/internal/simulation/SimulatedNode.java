@@ -7,12 +7,14 @@ import io.github.distributedsupervisor.internal.NodeParts;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.cluster.WeakGuard;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
@@ -131,26 +133,19 @@ final class SimulatedNode {
         WeakHost host = new WeakHost(
                 new WeakHost.Parts(
                         registry,
+                        transport::control,
                         (record, mailbox) -> new SimulatedProcess(record, this, simulation),
                         NOBODY_LISTENS,
                         threads,
                         time,
-                        settings(lease)),
+                        new ChildHost.Limits(settings(lease))),
                 simulation);
-        directory.countsChildrenBy(host::count);
-        directory.onGone(host::forgetSender);
+
         this.parts = new NodeParts(
-                new NodeParts.Given(
-                        hazelcast.instance(),
-                        directory,
-                        transport,
-                        registry,
-                        host,
-                        TYPES,
-                        threads,
-                        guard,
-                        time,
-                        settings(lease)),
+                new NodeContext(
+                        hazelcast.instance(), directory, registry, transport, threads, guard, time, settings(lease)),
+                host,
+                TYPES,
                 reply -> {},
                 reply -> {});
     }

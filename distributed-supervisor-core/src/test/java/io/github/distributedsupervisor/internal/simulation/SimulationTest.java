@@ -87,7 +87,7 @@ class SimulationTest {
                 "MERGED_START",
                 "SAME_INCARNATION",
                 "ONCE_ON_A_NODE",
-                "BURY_WHEN_GONE",
+                "REMOVE_WHEN_GONE",
                 "LAPSE",
                 "BEFORE_IT_CAME",
                 "LAST_QUORUM",

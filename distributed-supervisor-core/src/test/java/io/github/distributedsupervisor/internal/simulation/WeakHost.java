@@ -20,6 +20,6 @@ final class WeakHost extends ChildHost {
 
     @Override
     public boolean hasNothingOf(String name) {
-        return super.hasNothingOf(name) || !simulation.uses(Mitigation.BURY_WHEN_GONE);
+        return super.hasNothingOf(name) || !simulation.uses(Mitigation.REMOVE_WHEN_GONE);
     }
 }

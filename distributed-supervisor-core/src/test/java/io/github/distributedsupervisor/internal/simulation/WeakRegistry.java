@@ -14,7 +14,7 @@ final class WeakRegistry extends Registry {
 
     WeakRegistry(SimulatedNode node, SimulatedThreads threads, Simulation simulation) {
         super(
-                new Place(node.hazelcast().instance(), "simulation", 2, null, threads.store()),
+                new Place(node.hazelcast().instance(), "simulation", 2, null, threads.store(), node.time()),
                 threads.control(),
                 threads.scheduler(),
                 node::over);

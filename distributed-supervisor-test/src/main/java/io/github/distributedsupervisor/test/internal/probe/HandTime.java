@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.test.internal.probe;
 
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,12 +17,13 @@ import java.util.concurrent.TimeUnit;
  * A clock and scheduler for tests. Time passes only when a test calls {@link #pass}. Tasks that become due run on the
  * thread of the test.
  */
-public final class HandTime extends ScheduledThreadPoolExecutor implements Time {
+public final class HandTime extends ScheduledThreadPoolExecutor implements Time, ControlThread {
 
     private static final long BEGIN_MILLIS = 1_767_225_600_000L; // 2026-01-01, so that all test runs are the same
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>(
             Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
+    private final TestThread control = new TestThread();
     private long nanos;
     private long count;
 
@@ -75,6 +79,20 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time 
             next = tasks.peek();
         }
         nanos = end;
+    }
+
+    /** Runs each task at once, because a child waits for them when it saves a checkpoint. */
+    @Override
+    public Executor control() {
+        return task -> {
+            control.execute(task);
+            control.runAll();
+        };
+    }
+
+    @Override
+    public ScheduledExecutorService scheduler() {
+        return this;
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
-final class Records {
+final class TestRecords {
 
     static final StoredSpec SPEC = new StoredSpec(
             "room", "room-1", new byte[] {1, 2, 3}, Restart.TRANSIENT, Shutdown.timeout(Duration.ofMillis(1_234)));
@@ -21,7 +21,7 @@ final class Records {
         return RestartHistory.NONE.restarted(failures, failure(message), RestartIntensity.DEFAULT, 3);
     }
 
-    private Records() {}
+    private TestRecords() {}
 
     static ChildRecord created(long now) {
         return ChildRecord.create(SPEC, null, "node-a", UUID.randomUUID(), now);

@@ -1,12 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.PeerRequests;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Threads;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.Arrays;
@@ -15,8 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * states into the records. If no other node has run such a child since, the child continues with this state. Otherwise
  * the instance on the other node gets the state and merges it. Control thread only.
  */
-public final class FencedStates {
+public final class UnsavedStates {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FencedStates.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UnsavedStates.class);
     private static final long KEPT_MILLIS = 120_000;
     /** Shorter than the time for which the store keeps what was terminated. */
     private static final long SAVED_MILLIS = 2_700_000;
@@ -37,13 +31,8 @@ public final class FencedStates {
     private static final long AGAIN_MILLIS = 500;
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
-    private final Registry registry;
-    private final NodeDirectory directory;
-    private final PeerRequests requests;
+    private final NodeContext context;
     private final ChildHost host;
-    private final Threads threads;
-    private final Time time;
-    private final boolean hasQuorum;
     private final Map<String, Kept> kept = new HashMap<>();
     private final SettlingTime settlingTime = new SettlingTime(KEPT_MILLIS);
     private final Set<String> asking = new HashSet<>();
@@ -71,25 +60,13 @@ public final class FencedStates {
         }
     }
 
-    public FencedStates(
-            Registry registry,
-            NodeDirectory directory,
-            PeerRequests requests,
-            ChildHost host,
-            Threads threads,
-            Time time,
-            boolean hasQuorum) {
-        this.registry = registry;
-        this.directory = directory;
-        this.requests = requests;
+    public UnsavedStates(NodeContext context, ChildHost host) {
+        this.context = context;
         this.host = host;
-        this.threads = threads;
-        this.time = time;
-        this.hasQuorum = hasQuorum;
     }
 
     public void keep(ChildRecord record, byte[] state) {
-        long now = time.millis();
+        long now = context.time().millis();
         settlingTime.possible(!host.fencing.isOn(), now);
         Kept last = new Kept(record, state, now);
         if (bytes + last.bytes() > MOST_BYTES) {
@@ -124,17 +101,18 @@ public final class FencedStates {
      * ignores those of children that have run elsewhere since, or were terminated.
      */
     public void save() {
-        long now = time.millis();
+        long now = context.time().millis();
         kept.values().stream()
                 .filter(each -> each.record().spec().restart() != Restart.TEMPORARY)
                 .filter(each -> now - each.sinceMillis() < SAVED_MILLIS)
-                .forEach(each -> registry.saveState(each.record(), each.state(), time.epochMillis()));
+                .forEach(each -> context.registry()
+                        .saveState(each.record(), each.state(), context.time().epochMillis()));
     }
 
     /** Sends the states to the newer instances of these children. Repeats this until all have arrived or expired. */
     public void settle() {
         settleAgain();
-        long now = time.millis();
+        long now = context.time().millis();
         settlingTime.possible(!host.fencing.isOn(), now);
         if (host.fencing.isOn()) {
             return; // during a split, this node may read outdated records
@@ -145,31 +123,25 @@ public final class FencedStates {
                 forget(name);
                 continue;
             }
-            registry.read(name)
+            context.registry()
+                    .read(name)
                     .whenCompleteAsync(
                             (record, failure) -> {
                                 if (failure == null) {
                                     settle(name, record);
                                 }
                             },
-                            threads.control());
+                            context.threads().control());
         }
     }
 
     private void settleAgain() {
-        if (again || kept.isEmpty()) {
-            return;
-        }
-        Runnable repeated = () -> {
-            again = false;
-            settle();
-        };
-        try {
-            threads.scheduler()
-                    .schedule(() -> threads.control().execute(repeated), AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        if (!again && !kept.isEmpty()) {
             again = true;
-        } catch (RejectedExecutionException e) {
-            LOG.debug("closed", e);
+            context.threads().after(AGAIN_MILLIS, () -> {
+                again = false;
+                settle();
+            });
         }
     }
 
@@ -181,21 +153,22 @@ public final class FencedStates {
         // without a quorum, both sides of a split may have started the same child
         if (record == null
                 || !record.live()
-                || (hasQuorum && !record.startId().equals(state.record().startId()))) {
+                || (context.settings().quorum().isOn()
+                        && !record.startId().equals(state.record().startId()))) {
             forget(name);
             return;
         }
         String node = record.host();
-        if (node != null && directory.view().alive(node)) {
+        if (node != null && context.directory().view().alive(node)) {
             Consumer<NodeReply> told = reply -> {
                 if (reply.status() == NodeReply.Status.OK && kept.get(name) == state) {
                     forget(name);
                 }
             };
-            if (node.equals(directory.self())) {
+            if (node.equals(context.directory().self())) {
                 tell(name, state.state(), state.common(), told);
             } else if (asking.add(name)) { // one request at a time, because each merges the state
-                requests.ask(node, NodeRequest.mergeState(name, state.state(), state.common()), reply -> {
+                context.peers().ask(node, NodeRequest.mergeState(name, state.state(), state.common()), reply -> {
                     asking.remove(name);
                     told.accept(reply);
                 });

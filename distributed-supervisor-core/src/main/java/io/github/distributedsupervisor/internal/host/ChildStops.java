@@ -8,43 +8,39 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Settings;
-import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import io.github.distributedsupervisor.internal.transport.Transport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Stops children that leave this node: for good, for a hand-off to another node, or to sleep. Control thread only. */
-public final class Departure {
+public final class ChildStops {
 
-    private final Registry registry;
+    private final Records records;
     private final ChildHost host;
-    private final Transport transport;
-    private final Threads threads;
+    private final BiConsumer<String, NodeRequest> peers;
+    private final ControlThread threads;
     private final Time time;
     private final Duration handoffTimeout;
     private final Shutdown afterRun;
 
-    public Departure(
-            Registry registry, ChildHost host, Transport transport, Threads threads, Time time, Settings settings) {
-        this.registry = registry;
+    ChildStops(ChildHost host, ChildHost.Parts parts) {
         this.host = host;
-        this.transport = transport;
-        this.threads = threads;
-        this.time = time;
-        this.handoffTimeout = settings.handoffTimeout();
-        this.afterRun = Shutdown.timeout(settings.drainTimeout());
+        this.records = parts.records();
+        this.peers = parts.peers();
+        this.threads = parts.threads();
+        this.time = parts.time();
+        this.handoffTimeout = parts.limits().handoffTimeout();
+        this.afterRun = Shutdown.timeout(parts.limits().drainTimeout());
     }
 
     /**
@@ -91,16 +87,13 @@ public final class Departure {
             child.stage = HostedChild.Stage.LEAVING;
             leaveLast(child, null);
         } else {
-            child.stage = HostedChild.Stage.LEAVING;
-            child.mailbox.seal(null);
-            child.process
-                    .stop(StopReason.NODE_STOPPING, true, limitsFor(child, null), null)
-                    .thenAcceptAsync(
-                            stopped -> {
-                                report(child, stopped, StopReason.NODE_STOPPING);
-                                host.abandoned.afterItsEnd(child, () -> leaveLast(child, stopped.state()));
-                            },
-                            threads.control());
+            stop(
+                    child,
+                    StopReason.NODE_STOPPING,
+                    null,
+                    limitsFor(child, null),
+                    null,
+                    stopped -> host.abandoned.afterItsEnd(child, () -> leaveLast(child, stopped.state())));
         }
     }
 
@@ -121,7 +114,7 @@ public final class Departure {
             return; // it has not stopped yet, or its record is being saved
         }
         child.last = null;
-        registry.saveLast(last)
+        records.saveLast(last)
                 .whenCompleteAsync(
                         (saved, failure) -> {
                             if (failure == null) {
@@ -132,15 +125,13 @@ public final class Departure {
     }
 
     private void stopForGood(HostedChild child) {
-        child.mailbox.seal(null);
-        child.process
-                .stop(StopReason.TERMINATED, false, child.record.spec().shutdown(), null)
-                .thenAcceptAsync(
-                        stopped -> {
-                            report(child, stopped, StopReason.TERMINATED);
-                            host.removeForGood(child, null, NodeReply.ok(child.record.incarnation()));
-                        },
-                        threads.control());
+        stop(
+                child,
+                StopReason.TERMINATED,
+                null,
+                child.record.spec().shutdown(),
+                null,
+                stopped -> host.removeForGood(child, null, NodeReply.ok(child.record.incarnation())));
     }
 
     /**
@@ -165,7 +156,7 @@ public final class Departure {
             }
         } else if (child.stage == HostedChild.Stage.BACKING_OFF) {
             child.stage = HostedChild.Stage.LEAVING;
-            vacate(child, target, null, replyTo);
+            writeReleased(child, target, null, replyTo);
         } else {
             handOff(child, target, insist, replyTo);
         }
@@ -182,49 +173,26 @@ public final class Departure {
                 release(child.name, 0, target, false, replyTo);
             }
         });
-        later(handoffTimeout, () -> {
+        threads.after(handoffTimeout.toMillis(), () -> {
             if (answered.compareAndSet(false, true)) {
                 replyTo.accept(NodeReply.RETRY);
             }
         });
     }
 
-    private void later(Duration delay, Runnable action) {
-        try {
-            threads.scheduler()
-                    .schedule(() -> threads.control().execute(action), delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            action.run(); // the supervisor is closed
-        }
-    }
-
     private void handOff(HostedChild child, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo) {
-        child.stage = HostedChild.Stage.LEAVING;
-        child.mailbox.seal(target);
         StopReason reason = target == null ? StopReason.NODE_STOPPING : StopReason.HANDOFF;
+        Shutdown limits =
+                insist ? limitsFor(child, target) : child.record.spec().shutdown();
         long ranMillis = time.epochMillis() - child.record.changedAt();
-        child.process
-                .stop(
-                        reason,
-                        true,
-                        insist ? limitsFor(child, target) : child.record.spec().shutdown(),
-                        insist ? null : handoffTimeout)
-                .thenAcceptAsync(
-                        stopped -> {
-                            if (stopped.end() == Stopped.End.GIVEN_UP) {
-                                resume(child);
-                                replyTo.accept(NodeReply.RETRY);
-                            } else {
-                                report(child, stopped, reason);
-                                if (child.abandoned) {
-                                    host.change(child, abandonment(ranMillis), () -> {});
-                                    replyTo.accept(NodeReply.RETRY); // the coordinator must not wait for this child
-                                }
-                                Consumer<NodeReply> answer = child.abandoned ? reply -> {} : replyTo;
-                                host.abandoned.afterItsEnd(child, () -> vacate(child, target, stopped.state(), answer));
-                            }
-                        },
-                        threads.control());
+        stop(child, reason, target, limits, insist ? null : () -> replyTo.accept(NodeReply.RETRY), stopped -> {
+            if (child.abandoned) {
+                host.change(child, abandonment(ranMillis), () -> {});
+                replyTo.accept(NodeReply.RETRY); // the coordinator must not wait for this child
+            }
+            Consumer<NodeReply> answer = child.abandoned ? reply -> {} : replyTo;
+            host.abandoned.afterItsEnd(child, () -> writeReleased(child, target, stopped.state(), answer));
+        });
     }
 
     /**
@@ -256,25 +224,40 @@ public final class Departure {
     }
 
     private void passivate(HostedChild child) {
+        stop(child, StopReason.PASSIVATED, null, child.record.spec().shutdown(), () -> {}, stopped -> {
+            UnaryOperator<ChildRecord> asleep = record -> record.passive(stopped.state(), time.epochMillis());
+            host.abandoned.afterItsEnd(
+                    child, () -> host.change(child, unlessFinished(child, asleep), () -> host.forget(child, null)));
+        });
+    }
+
+    /**
+     * Seals the mailbox, stops the child after its current message, and tells the listeners.
+     *
+     * @param target where senders should look for the child first
+     * @param stays runs instead of {@code then} when the child is still busy after the hand-off timeout, and continues; null when it must stop
+     */
+    private void stop(
+            HostedChild child,
+            StopReason reason,
+            @Nullable String target,
+            Shutdown limits,
+            @Nullable Runnable stays,
+            Consumer<Stopped> then) {
         child.stage = HostedChild.Stage.LEAVING;
-        child.mailbox.seal(null);
+        child.mailbox.seal(target);
         child.process
-                .stop(StopReason.PASSIVATED, true, child.record.spec().shutdown(), handoffTimeout)
+                .stop(reason, reason != StopReason.TERMINATED, limits, stays == null ? null : handoffTimeout)
                 .thenAcceptAsync(
                         stopped -> {
-                            if (stopped.end() == Stopped.End.GIVEN_UP) {
+                            if (stays != null && stopped.end() == Stopped.End.GIVEN_UP) {
                                 resume(child);
-                                return;
+                                stays.run();
+                            } else {
+                                host.abandoned.report(child, stopped);
+                                host.events.stopped(child, reason);
+                                then.accept(stopped);
                             }
-                            report(child, stopped, StopReason.PASSIVATED);
-                            host.abandoned.afterItsEnd(
-                                    child,
-                                    () -> host.change(
-                                            child,
-                                            unlessFinished(
-                                                    child,
-                                                    record -> record.passive(stopped.state(), time.epochMillis())),
-                                            () -> host.forget(child, null)));
                         },
                         threads.control());
     }
@@ -293,11 +276,6 @@ public final class Departure {
         }
         child.runDeferred();
         host.dueRuns.setAlarm(child);
-    }
-
-    private void report(HostedChild child, Stopped stopped, StopReason reason) {
-        host.abandoned.report(child, stopped);
-        host.events.stopped(child, reason);
     }
 
     /** Changes the record of a stopped child, or removes the child if it had ended by itself and is not restarted. */
@@ -320,7 +298,7 @@ public final class Departure {
                         ""));
     }
 
-    private void vacate(
+    private void writeReleased(
             HostedChild child, @Nullable String target, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
         UnaryOperator<ChildRecord> change =
                 unlessFinished(child, record -> record.released(target, state, time.epochMillis()));
@@ -332,7 +310,7 @@ public final class Departure {
                     host.forget(child, target);
                     replyTo.accept(NodeReply.ok(child.record.incarnation()));
                     if (target != null) {
-                        transport.control(
+                        peers.accept(
                                 target, NodeRequest.claim(child.name, child.record.incarnation(), StartReason.HANDOFF));
                     }
                 },

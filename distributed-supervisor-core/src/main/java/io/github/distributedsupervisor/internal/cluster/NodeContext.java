@@ -1,0 +1,24 @@
+package io.github.distributedsupervisor.internal.cluster;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.Transport;
+
+/** The objects that most parts of a node need. */
+public record NodeContext(
+        HazelcastInstance hazelcast,
+        NodeDirectory directory,
+        Registry registry,
+        Transport transport,
+        Threads threads,
+        QuorumGuard guard,
+        Time time,
+        Settings settings) {
+
+    public PeerRequests peers() {
+        return new PeerRequests(transport, threads);
+    }
+}

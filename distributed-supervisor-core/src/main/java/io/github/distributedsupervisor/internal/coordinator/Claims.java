@@ -1,0 +1,148 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Claims children that nobody runs: writes this node into their records, then starts them. Control thread only. */
+public final class Claims {
+
+    private final NodeContext context;
+    private final NodeDirectory directory;
+    private final ChildTypes types;
+    private final CoordinatedRecords records;
+    private final ChildHost host;
+    private final UnsavedStates unsaved;
+    private final Set<String> open = ConcurrentHashMap.newKeySet();
+
+    public Claims(
+            NodeContext context, ChildTypes types, CoordinatedRecords records, ChildHost host, UnsavedStates unsaved) {
+        this.context = context;
+        this.directory = context.directory();
+        this.types = types;
+        this.records = records;
+        this.host = host;
+        this.unsaved = unsaved;
+    }
+
+    /** Has a node {@linkplain #claimIfFree claim} a child that nobody runs. */
+    void claimAt(String node, String name, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
+        if (node.equals(directory.self())) {
+            claimIfFree(name, incarnation, reason, replyTo);
+        } else {
+            context.peers().ask(node, NodeRequest.claim(name, incarnation, reason), replyTo);
+        }
+    }
+
+    /**
+     * Claims a child that nobody runs, and starts it on this node.
+     *
+     * @param incarnation the incarnation that has certainly ended; a later one may run on a node that this node does
+     *     not know yet
+     */
+    void claimIfFree(String name, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
+        records.read(name, replyTo, record -> claimIfFree(record, incarnation, reason, replyTo));
+    }
+
+    /** The same with a record that was read before. If the record has changed since, the claim is not written. */
+    void claimIfFree(@Nullable ChildRecord record, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
+        if (record != null
+                && context.guard().isFree(record, incarnation, directory.members())
+                && types.knows(record.spec().type())
+                && directory.state() == NodeState.READY) {
+            claim(record, reason, replyTo);
+        } else {
+            replyTo.accept(NodeReply.RETRY);
+        }
+    }
+
+    /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
+    void remove(ChildRecord record) {
+        Registry.Condition condition = clearance(record);
+        if (condition != null && host.hasNothingOf(record.name())) {
+            records.remove(record, condition);
+        }
+    }
+
+    /** Writes this node into the record as the host, then starts the child. */
+    void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        boolean underWay = open.contains(record.name()); // saving a claim in a store can take longer than a sweep
+        boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
+        Registry.Condition condition = clearance(record);
+        if (underWay || stillHere || condition == null) {
+            replyTo.accept(NodeReply.RETRY);
+            return;
+        }
+        if (record.hostedBy(directory.self())) {
+            host.renounce(record); // prevents a late start of the previous instance
+        }
+        boolean comesBack = record.spec().restart() != Restart.TEMPORARY || record.phase() == Phase.RELEASED;
+        if (!comesBack) {
+            records.remove(record, condition);
+            replyTo.accept(NodeReply.NONE);
+            return;
+        }
+        byte[] state = unsaved.stateFor(record);
+        ChildRecord anew = record.claimedBy(directory.self(), context.time().epochMillis());
+        ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
+        open.add(record.name());
+        Consumer<NodeReply> failed = reply -> {
+            open.remove(record.name());
+            replyTo.accept(reply);
+        };
+        records.write(record, claimed, condition, failed, outcome -> {
+            ChildRecord mine = Objects.requireNonNullElse(outcome.current(), claimed);
+            try {
+                // hostedBy is false if a merge of a split cluster has changed the id of this node
+                if (outcome.applied() && mine.hostedBy(directory.self())) {
+                    unsaved.forget(record.name()); // the record contains the state now
+                    boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
+                    host.begin(mine, ranHere ? StartReason.RESTART : reason, replyTo);
+                } else {
+                    replyTo.accept(NodeReply.RETRY);
+                }
+            } finally {
+                open.remove(record.name()); // must be last: ActionRunner.running must find the claim or the child
+            }
+        });
+    }
+
+    /** Whether this node is claiming the child at the moment. Any thread. */
+    boolean isOpen(String name) {
+        return open.contains(name);
+    }
+
+    /**
+     * Under which condition this node may create, claim or remove a record. The members that it knows must still be
+     * present, and the host must be gone: this node may not know a new member yet. Null when it must not change any: it
+     * has no lease, or a lost node may still run children or start new ones with names that it coordinated. It is not
+     * known for certain which names these are, so the rule applies to all names.
+     *
+     * @param record the record to claim or remove; null for a new one
+     */
+    Registry.@Nullable Condition clearance(@Nullable ChildRecord record) {
+        Set<String> present = context.guard().holds() ? context.guard().clearance(directory.members()) : null;
+        if (present == null) {
+            return null;
+        }
+        return record == null || record.hostedBy(directory.self())
+                ? new Registry.Condition(present, Set.of())
+                : new Registry.Condition(
+                        present, Registry.Condition.hostIsGone(record).absent());
+    }
+}
