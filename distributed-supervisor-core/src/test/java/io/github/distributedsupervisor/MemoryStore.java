@@ -20,7 +20,7 @@ public final class MemoryStore implements ChildStore {
 
     final Map<String, StoredChild> children = new ConcurrentHashMap<>();
     final AtomicInteger blocked = new AtomicInteger();
-    volatile boolean failing;
+    public volatile boolean failing;
     volatile boolean unreadable;
     /** {@code load} fails when this name is requested, alone or with others. */
     volatile @Nullable String unloadable;

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Attaches, joins, drains and closes this node, and waits for each of these steps. */
-public final class NodeRuntime {
+final class NodeRuntime {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
     /** Longer than all time limits of a node's start together. */
@@ -63,8 +63,7 @@ public final class NodeRuntime {
      *
      * @param closed set when the node is closed
      */
-    public NodeRuntime(
-            NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
+    NodeRuntime(NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
         this.context = context;
         this.closed = closed;
         this.directory = context.directory();
@@ -77,12 +76,12 @@ public final class NodeRuntime {
     }
 
     /** The thread that renews the lease. */
-    public Executor leaseThread() {
+    Executor leaseThread() {
         return node.leaseThread;
     }
 
     /** Answers a request that this node sends to itself. */
-    public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+    void control(NodeRequest request, Consumer<NodeReply> replyTo) {
         node.requests.control(request, replyTo);
     }
 
@@ -92,7 +91,7 @@ public final class NodeRuntime {
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
-    public void join() {
+    void join() {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
         }
@@ -139,7 +138,7 @@ public final class NodeRuntime {
     }
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
-    public synchronized boolean drain(Duration timeout) {
+    synchronized boolean drain(Duration timeout) {
         return leave(timeout, true, "drain");
     }
 
@@ -206,7 +205,7 @@ public final class NodeRuntime {
     }
 
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
-    public int acceptLostNodes() {
+    int acceptLostNodes() {
         int lost = context.guard().acceptLosses();
         LOG.warn("{} lost nodes are not counted any more, because an operator accepted their loss", lost);
         directory.exchange();
@@ -214,7 +213,7 @@ public final class NodeRuntime {
     }
 
     /** Drains this node after a fatal error of the JVM, unless no other node could take its children. */
-    public void withdraw(VirtualMachineError error) {
+    void withdraw(VirtualMachineError error) {
         boolean alone = isAlone();
         LOG.error(
                 "a child caused a fatal error of the JVM; {}",
@@ -228,12 +227,12 @@ public final class NodeRuntime {
     }
 
     /** Describes this node for operators. */
-    public NodeReport report() {
+    NodeReport report() {
         return node.queries.report(drained, context.registry().storeReport());
     }
 
     /** Counts the inconsistencies that lasted for several sweeps. */
-    public AuditReport audit() {
+    AuditReport audit() {
         return new AuditReport(
                 node.auditor.count(Audit.Finding.MISSING),
                 node.auditor.count(Audit.Finding.DUPLICATE),
@@ -302,7 +301,7 @@ public final class NodeRuntime {
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
-    public synchronized boolean close() {
+    synchronized boolean close() {
         if (closed.get()) {
             return false;
         }

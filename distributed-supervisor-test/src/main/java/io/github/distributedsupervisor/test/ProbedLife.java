@@ -81,6 +81,7 @@ final class ProbedLife implements Records, InstanceMaker {
     private @Nullable Child child;
     private @Nullable StopReason stopReason;
     private @Nullable Throwable failure;
+    private int restarts;
     /** The number of the next message. Each claim creates a new mailbox, which begins with 0. */
     private long sequence;
 
@@ -183,6 +184,7 @@ final class ProbedLife implements Records, InstanceMaker {
     @Override
     public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
         record = update;
+        restarts = Math.max(restarts, update.history().restarts()); // a tombstone has no history
         if (update.phase() == Phase.PASSIVE) {
             stopReason = StopReason.PASSIVATED;
             PlannedRun next = RunPlanner.first(update.spec());
@@ -322,7 +324,7 @@ final class ProbedLife implements Records, InstanceMaker {
     }
 
     int restarts() {
-        return record.history().restarts();
+        return restarts;
     }
 
     @Nullable

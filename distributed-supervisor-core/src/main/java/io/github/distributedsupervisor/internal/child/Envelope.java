@@ -44,7 +44,7 @@ public record Envelope(
         INVOKE_CAST;
 
         /** Whether the sender gets the answer of the child. */
-        public boolean isAnswered() {
+        boolean isAnswered() {
             return this == CALL || this == INVOKE;
         }
     }

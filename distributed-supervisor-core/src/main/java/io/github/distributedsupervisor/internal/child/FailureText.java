@@ -21,7 +21,7 @@ public final class FailureText {
         return message == null ? "" : cut(message, LONGEST);
     }
 
-    public static String stackOf(Throwable failure) {
+    static String stackOf(Throwable failure) {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
         return cut(text.toString(), LONGEST);

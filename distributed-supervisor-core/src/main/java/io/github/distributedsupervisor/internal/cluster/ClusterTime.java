@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.support.Time;
  * node starts with its own clock. A node that joins takes over the time of the others. From then on, the time of a node
  * follows its monotonic clock. It is set forward when another node is ahead, but never back. Any thread.
  */
-public final class ClusterTime implements Time {
+public class ClusterTime implements Time {
 
     private final Time clock;
     private volatile long differenceMillis;

@@ -5,7 +5,7 @@ package io.github.distributedsupervisor.internal.cluster;
  * may only have been slow. If the lease does not come back soon, the children are stopped. For one thread; only
  * {@link #isUp} can be called on any thread.
  */
-public final class GracePeriod {
+final class GracePeriod {
 
     private final long patienceMillis;
     private boolean everHeld;
@@ -14,12 +14,12 @@ public final class GracePeriod {
     private long upSinceMillis;
 
     /** @param patienceMillis how long the children wait */
-    public GracePeriod(long patienceMillis) {
+    GracePeriod(long patienceMillis) {
         this.patienceMillis = patienceMillis;
     }
 
     /** Whether there was no lease when it was last checked. */
-    public boolean isUp() {
+    boolean isUp() {
         return up;
     }
 
@@ -32,7 +32,7 @@ public final class GracePeriod {
         return now - upSinceMillis;
     }
 
-    public boolean outOfPatience(long now) {
+    boolean outOfPatience(long now) {
         return upMillis(now) >= patienceMillis;
     }
 
@@ -41,7 +41,7 @@ public final class GracePeriod {
      *
      * @return whether the grace period begins now
      */
-    public boolean begin(long now) {
+    boolean begin(long now) {
         if (up) {
             return false;
         }
@@ -55,14 +55,14 @@ public final class GracePeriod {
      *
      * @return whether to stop the children now; true only once for each time without a lease
      */
-    public boolean shouldStopChildren() {
+    boolean shouldStopChildren() {
         boolean first = everHeld && !stopped;
         stopped = everHeld;
         return first;
     }
 
     /** Called when there is a lease. */
-    public void end() {
+    void end() {
         everHeld = true;
         up = false;
         stopped = false;

@@ -50,7 +50,10 @@ final class LastQuorum {
 
     /** How many of the nodes are missing now. */
     int missing() {
-        int gone = (int) nodes.stream().filter(node -> !members.contains(node)).count();
+        int gone = 0;
+        for (String node : nodes) {
+            gone += members.contains(node) ? 0 : 1;
+        }
         return gone - returned - (moved ? 1 : 0);
     }
 

@@ -154,6 +154,9 @@ public class NodeDirectory {
     /** Changes and announces the state of this node. Completes when all others have answered or cannot be reached. */
     public CompletableFuture<@Nullable Void> become(NodeState newState) {
         known.become(newState);
+        if (newState == NodeState.READY) {
+            electorate(); // counts the others now, because they may be gone before the first lease round
+        }
         return exchange();
     }
 

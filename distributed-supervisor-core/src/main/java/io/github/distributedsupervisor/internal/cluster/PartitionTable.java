@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -59,7 +60,7 @@ public final class PartitionTable {
         if (known.all() != current) { // Hazelcast returns the same set until the members change
             Set<String> ids = new TreeSet<>();
             current.forEach(member -> ids.add(NodeIds.textOf(member.getUuid())));
-            known = new Members(current, Collections.unmodifiableSet(ids));
+            known = new Members(current, Collections.unmodifiableSet(new LinkedHashSet<>(ids)));
             members = known;
         }
         return known.ids();

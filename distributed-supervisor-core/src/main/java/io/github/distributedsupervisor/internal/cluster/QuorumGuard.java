@@ -118,13 +118,14 @@ public class QuorumGuard {
     /**
      * Decides whether this node confirms the lease of another node, and remembers it. For a node that no longer takes
      * part, nothing is remembered: it runs no children, so nobody has to wait when its member ends.
-     *
      * @param state the state that the other node has announced
+     * @param members all members of the cluster
      * @return false when this node must not confirm the lease. Either it has agreed lately that the children of that
      *     node are taken over, or a quorum {@linkplain #mayBeLeftBehind may have continued} without this node
      */
-    public boolean confirm(String node, NodeState state) {
+    public synchronized boolean confirm(String node, NodeState state, Set<String> members) {
         heard.put(node, time.millis());
+        lastQuorum.sees(members); // members may have been replaced since the last lease round of this node
         return state == NodeState.ABSENT || confirm(node);
     }
 
@@ -173,7 +174,11 @@ public class QuorumGuard {
 
     private void lose(Set<String> members) {
         long now = time.millis();
-        met.stream().filter(node -> !members.contains(node)).forEach(node -> confirmed.put(node, now));
+        for (String node : met) {
+            if (!members.contains(node)) {
+                confirmed.put(node, now);
+            }
+        }
         met.retainAll(members);
         asked.retainAll(members);
     }
@@ -287,7 +292,7 @@ public class QuorumGuard {
     }
 
     /**
-     * Updates the members that this node sees.
+     * Updates the members that this node sees. The caller must not change the sets afterwards.
      *
      * @param nodes the nodes that take part, which confirm leases
      * @param silent the members that have not said yet whether they take part. They count until they do. If they leave
@@ -301,9 +306,10 @@ public class QuorumGuard {
             unheard.removeIf(member -> members.contains(member) && !silent.contains(member));
         }
         unknown = Math.max(silent.size(), unheard.size());
-        present = Set.copyOf(nodes);
-        lastQuorum.sees(Set.copyOf(members));
-        heard.values().removeIf(at -> time.millis() - at > FORGET_DEPARTURES_MILLIS);
+        present = nodes;
+        lastQuorum.sees(members);
+        long forgotten = time.millis() - FORGET_DEPARTURES_MILLIS;
+        heard.values().removeIf(at -> at < forgotten);
         change(known -> known.forgetting(time.epochMillis() - FORGET_DEPARTURES_MILLIS));
     }
 

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +61,14 @@ public final class OperatorRequests {
         });
     }
 
-    /** Whether its node is gone and no other can run the child now, for example because it requires that node. */
+    /**
+     * Whether its node is gone and no other can run the child now, for example because it requires that node. False until a quorum agrees, because the child may still run on the other side of a split.
+     */
     private boolean waitsForAnotherNode(ChildRecord record, String node) {
-        return !directory.isMember(node) && directory.view().placementOf(record.spec()) == null;
+        Set<String> members = directory.members();
+        return !members.contains(node)
+                && directory.view().placementOf(record.spec()) == null
+                && context.guard().isClear(members);
     }
 
     private void here(NodeRequest request, HostedChild child, Consumer<NodeReply> replyTo) {

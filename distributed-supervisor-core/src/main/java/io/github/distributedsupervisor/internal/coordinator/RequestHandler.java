@@ -105,7 +105,7 @@ public record RequestHandler(
         } else {
             guard.learn(sender.electorate(), false);
         }
-        if (isMember && guard.confirm(sender.node(), sender.state())) {
+        if (isMember && guard.confirm(sender.node(), sender.state(), directory.members())) {
             replyTo.accept(NodeReply.confirmed(directory.own(), guard.wasConfirmed()));
         } else {
             replyTo.accept(NodeReply.notConfirmed(guard.wasConfirmed()));

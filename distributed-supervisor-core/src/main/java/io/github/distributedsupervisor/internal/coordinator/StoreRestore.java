@@ -139,6 +139,10 @@ public final class StoreRestore {
         }
         List<ChildRecord> records =
                 coordinated.stream().filter(ChildRecord::unreadable).toList();
+        if (records.isEmpty()) {
+            unreadable = Set.of();
+            return;
+        }
         for (ChildRecord record : records) {
             ChildFailure why = record.history().lastFailure();
             if (!unreadable.contains(record.name()) && why != null) {

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * removes a record from the Hazelcast map, its name is not free: the host of a running child writes the record again,
  * and the record of a sleeping or quarantined child is restored from the store. Any thread.
  */
-public final class TakenNames {
+public class TakenNames {
 
     private final long keptMillis;
     /** When each child was started, or its record was last seen. */
@@ -70,7 +70,7 @@ public final class TakenNames {
     }
 
     /** Whether a name without a record may still belong to a child. */
-    boolean isTaken(String name, long nowMillis) {
+    protected boolean isTaken(String name, long nowMillis) {
         Long since = missing.get(name);
         return present.containsKey(name) || (since != null && nowMillis - since <= keptMillis);
     }

@@ -30,8 +30,11 @@ public record Electorate(int size, Map<String, Long> departed) {
 
     /** Raises the size to the number of nodes that are connected now. Never lowers it. */
     public Electorate withConnected(Set<String> present) {
-        return atLeast((int)
-                present.stream().filter(node -> !departed.containsKey(node)).count());
+        return present.size() <= size
+                ? this
+                : atLeast((int) present.stream()
+                        .filter(node -> !departed.containsKey(node))
+                        .count());
     }
 
     /** Raises the size to the given number. Never lowers it. */
@@ -78,7 +81,7 @@ public record Electorate(int size, Map<String, Long> departed) {
 
     /** Deletes old ids that all nodes know by now. All nodes delete them in the same order. */
     public Electorate forgetting(long before) {
-        if (departed.values().stream().noneMatch(stamp -> stamp < before)) {
+        if (departed.isEmpty() || departed.values().stream().noneMatch(stamp -> stamp < before)) {
             return this;
         }
         Map<String, Long> rest = new HashMap<>(departed);

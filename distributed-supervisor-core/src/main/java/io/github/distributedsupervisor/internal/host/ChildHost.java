@@ -97,7 +97,7 @@ public class ChildHost implements ProcessOwner {
     /**
      * The settings that the host needs.
      *
-     * @param needsBackups whether a checkpoint counts only when the backups have confirmed it
+     * @param quorum whether children run only with a quorum
      */
     public record Limits(
             int mailboxCapacity,
@@ -106,7 +106,7 @@ public class ChildHost implements ProcessOwner {
             Duration sweepInterval,
             Duration handoffTimeout,
             Duration drainTimeout,
-            boolean needsBackups) {
+            boolean quorum) {
 
         public Limits(Settings all) {
             this(
@@ -129,13 +129,13 @@ public class ChildHost implements ProcessOwner {
         this.time = parts.time();
         this.mailboxCapacity = parts.limits().mailboxCapacity();
         this.mailboxSpace = new SharedSpace(parts.limits().messageMemory());
-        this.restarts = new CrashRestarts(this, threads, time, parts.limits().restartBackOff());
+        this.restarts = new CrashRestarts(this, threads, time, parts.limits());
         this.fencing = new Fencing(this, threads);
         this.stops = new ChildStops(this, parts);
         this.dueRuns =
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
-        this.confirmed = new ConfirmedChanges(this, threads, parts.limits().needsBackups());
+        this.confirmed = new ConfirmedChanges(this, threads, parts.limits().quorum());
     }
 
     // ---- any thread

@@ -25,12 +25,14 @@ final class CrashRestarts {
     private final ChildHost host;
     private final ControlThread threads;
     private final RestartBackOff backOff;
+    private final boolean quorum;
     private final Time time;
 
-    CrashRestarts(ChildHost host, ControlThread threads, Time time, RestartBackOff backOff) {
+    CrashRestarts(ChildHost host, ControlThread threads, Time time, ChildHost.Limits limits) {
         this.host = host;
         this.threads = threads;
-        this.backOff = backOff;
+        this.backOff = limits.restartBackOff();
+        this.quorum = limits.quorum();
         this.time = time;
     }
 
@@ -45,7 +47,7 @@ final class CrashRestarts {
         if (history.exceeds(intensity) || endangersNodes(failure, history)) {
             quarantine(child, history);
         } else {
-            host.change(child, record -> record.restarting(history, time.epochMillis()), () -> {
+            host.change(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
                 child.stage = HostedChild.Stage.BACKING_OFF;
                 RunningChild next = host.newProcess(child.record, child.mailbox);
                 child.process = next;

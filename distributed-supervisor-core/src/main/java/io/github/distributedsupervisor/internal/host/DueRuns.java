@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Starts the runs of schedules and reminders on this node when they are due, and writes the end of each run into the
  * record. One timer serves all children. Control thread only.
  */
-public final class DueRuns {
+final class DueRuns {
 
     private static final Logger LOG = LoggerFactory.getLogger(DueRuns.class);
     /** A child stays awake when a run is due within this number of sweeps: its coordinator might wake it too late. */
@@ -100,7 +100,7 @@ public final class DueRuns {
     }
 
     /** Starts all runs that are due. Also called at each sweep, because the clock can be set forward. */
-    public void runDue() {
+    void runDue() {
         long now = time.epochMillis();
         while (!alarms.isEmpty() && alarms.first().at() <= now) {
             HostedChild child = alarms.first().child();

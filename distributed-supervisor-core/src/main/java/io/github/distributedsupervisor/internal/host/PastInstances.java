@@ -8,7 +8,7 @@ import java.util.Map;
  * Remembers which instances have left this node, because they must not start here again. Without this, an old record
  * that names this node, or a late answer to a claim, could start a child that already runs on another node. Any thread.
  */
-public final class PastInstances {
+final class PastInstances {
 
     /** The number of names that are remembered. No read is so slow that more children leave in the meantime. */
     static final int MOST = 10_000;
@@ -21,13 +21,13 @@ public final class PastInstances {
     };
 
     /** Adds an instance that has left this node, or that must not start here. */
-    public synchronized void add(ChildRecord record) {
+    synchronized void add(ChildRecord record) {
         Long before = incarnations.remove(record.name()); // so that it becomes the newest entry
         incarnations.put(record.name(), before == null ? record.incarnation() : Math.max(before, record.incarnation()));
     }
 
     /** Whether the instance of this record, or a later one, was added. */
-    public synchronized boolean contains(ChildRecord record) {
+    synchronized boolean contains(ChildRecord record) {
         Long departed = incarnations.get(record.name());
         return departed != null && record.incarnation() <= departed;
     }

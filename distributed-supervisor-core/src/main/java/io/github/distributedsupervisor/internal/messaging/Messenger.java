@@ -76,7 +76,7 @@ public final class Messenger {
     /**
      * Encodes a method call. The array contains the signature, then the arguments. The caller must not use it again.
      */
-    public Payload payloadOfCall(@Nullable Object[] parts) {
+    Payload payloadOfCall(@Nullable Object[] parts) {
         return Payload.ofCall(parts, codec);
     }
 

@@ -200,12 +200,20 @@ public record ChildRecord(
         return change(Phase.RUNNING, host, null, now).with(incarnation, true, state, history);
     }
 
-    /** Records a crash. The next instance already gets a new incarnation, so that the crashed one can be fenced off. */
-    public ChildRecord restarting(RestartHistory newHistory, long now) {
+    /**
+     * Records a crash. The next instance already gets a new incarnation, so that the crashed one can be fenced off.
+     *
+     * @param quorum whether children run only with a quorum. Then the incarnation does not follow the clock, because a host that is cut off must not overtake the node that has claimed the child
+     */
+    public ChildRecord restarting(RestartHistory newHistory, boolean quorum, long now) {
         PoisonSuspicion suspicion =
                 ranWell(now) ? PoisonSuspicion.NONE : history.suspicion().withoutTrust();
         return change(Phase.RESTARTING, host, null, now)
-                .with(nextIncarnation(incarnation, now), established, state, newHistory.suspected(suspicion));
+                .with(
+                        nextIncarnation(incarnation, quorum ? 0 : now),
+                        established,
+                        state,
+                        newHistory.suspected(suspicion));
     }
 
     /** Puts the child into quarantine. It does not run until it is released. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *       its side as the smaller one.
  *   <li>A child that was removed on one side stays removed. There is one exception: a failed start on one side does not
  *       remove a child that has run on the other, because a caller may already use it.
- *   <li>The incarnation is higher than those of both sides, so that no earlier instance can look newer.
+ *   <li>If the sides have run different instances, the winner has the highest incarnation, so that no earlier instance can look newer.
  * </ul>
  */
 final class RecordMerge {
@@ -58,15 +58,19 @@ final class RecordMerge {
         boolean smallerIsNewer = quorum && existing.phase() != Phase.STOPPING && isNewer(merging, existing);
         ChildRecord winner = smallerIsNewer ? merging : existing;
         ChildRecord other = smallerIsNewer ? existing : merging;
-        // a host on the larger side does not know the record of the smaller side; a higher incarnation tells it
-        boolean hostKnowsIt = sameInstance && !smallerIsNewer && !establishes(other, winner);
-        return hostKnowsIt ? winner : keep(winner, other);
+        // with a higher incarnation, an outdated record would win a later merge against the newest one of this instance
+        return sameInstance && !establishes(other, winner) ? winner : keep(winner, other);
     }
 
     private static boolean isNewer(ChildRecord one, ChildRecord other) {
         return one.incarnation() == other.incarnation()
-                ? one.revision() > other.revision()
+                ? revisionOfHost(one) > revisionOfHost(other)
                 : one.incarnation() > other.incarnation();
+    }
+
+    /** Leaves out a suspicion, because a node that is cut off can write one until its lease ends. */
+    private static long revisionOfHost(ChildRecord record) {
+        return record.revision() - (record.underSuspicion() ? 1 : 0);
     }
 
     /** Whether only the other record says that the child has run. A caller may already know that it was started. */

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +62,7 @@ final class StoreClient {
     private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
 
     private final Deque<Unsaved> ready = new ArrayDeque<>();
-    private final Set<Attempt> attempts = new HashSet<>();
+    private final Set<Attempt> attempts = new LinkedHashSet<>();
     private final List<CompletableFuture<@Nullable Throwable>> questions = new ArrayList<>();
     private boolean asksAgain;
     /** Why the store does not answer; null while it answers. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.support;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +37,7 @@ public final class ThreadPools implements Threads {
 
     private static final int MOST_WAITING = 256;
     private static final long CLOSE_CHECK_MILLIS = 100;
+    private static final long STORE_CLOSE_SECONDS = 30;
     private static final Duration IDLE = Duration.ofSeconds(10);
     // longer than IDLE, because each of these threads creates its own codec
     private static final Duration IDLE_CHILD_THREAD = Duration.ofSeconds(60);
@@ -270,5 +272,9 @@ public final class ThreadPools implements Threads {
         endChildren.run();
         callbacks.shutdown();
         store.shutdown();
+        if (store.getActiveCount() > 0) { // not at once, because an interruption can close an embedded database
+            CompletableFuture.delayedExecutor(STORE_CLOSE_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                    .execute(store::shutdownNow);
+        }
     }
 }

@@ -41,7 +41,7 @@ class QuorumGuardTest {
 
     @Test
     void silentNodeIsOverdueAfterMissedRound() {
-        guard.confirm("b", NodeState.READY);
+        guard.confirm("b", NodeState.READY, Set.of("a", "b"));
         clocks.pass(LEASE.toMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
         assertThat(guard.overdueMillis("b")).isZero();
 
@@ -181,9 +181,9 @@ class QuorumGuardTest {
 
     @Test
     void lateRequestOfLeftNodeCausesNoWait() {
-        guard.confirm("b", NodeState.READY);
+        guard.confirm("b", NodeState.READY, Set.of("a", "b"));
         guard.left("b", 7);
-        assertThat(guard.confirm("b", NodeState.ABSENT)).isTrue();
+        assertThat(guard.confirm("b", NodeState.ABSENT, Set.of("a", "b"))).isTrue();
         assertThat(guard.holdMillis(Set.of("a"))).isZero();
     }
 
@@ -309,6 +309,14 @@ class QuorumGuardTest {
         see("a", "d");
 
         assertThat(guard.confirm("d")).isTrue();
+    }
+
+    @Test
+    void lossBetweenTwoRoundsStopsLeaseConfirmation() {
+        see("a", "b", "c");
+        guard.confirmedBy(guard.present());
+
+        assertThat(guard.confirm("d", NodeState.READY, Set.of("a", "d"))).isFalse();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.simulation.Mitigation;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +16,17 @@ public final class WeakGuard extends QuorumGuard {
 
     private final Predicate<Mitigation> uses;
 
-    public WeakGuard(Quorum quorum, Duration length, ClusterTime time, Predicate<Mitigation> uses) {
-        super(quorum, length, time, new WeakLease(length, time, uses));
+    public WeakGuard(
+            Quorum quorum, Duration length, ClusterTime time, BooleanSupplier memberRuns, Predicate<Mitigation> uses) {
+        super(quorum, length, time, new WeakLease(length, time, memberRuns, uses));
         this.uses = uses;
     }
 
     private static final class WeakLease extends Lease {
         private final Predicate<Mitigation> uses;
 
-        WeakLease(Duration length, ClusterTime time, Predicate<Mitigation> uses) {
-            super(length, time.clock(), () -> true);
+        WeakLease(Duration length, ClusterTime time, BooleanSupplier memberRuns, Predicate<Mitigation> uses) {
+            super(length, time.clock(), uses.test(Mitigation.MEMBER_RUNS) ? memberRuns : () -> true);
             this.uses = uses;
         }
 

@@ -21,7 +21,7 @@ class ChildRecordTest {
 
         assertThat(first.claimedBy("node-b", 5_000).incarnation()).isEqualTo(5_001);
         assertThat(first.claimedBy("node-b", 1).incarnation()).isEqualTo(5_001);
-        assertThat(first.restarting(TestRecords.history(1, "crash"), 1).incarnation())
+        assertThat(first.restarting(TestRecords.history(1, "crash"), false, 1).incarnation())
                 .isEqualTo(5_001);
     }
 
@@ -58,7 +58,7 @@ class ChildRecordTest {
         return switch (how) {
             case 0 -> record.claimedBy("node-b", now);
             case 1 -> record.running(now);
-            case 2 -> record.restarting(TestRecords.history(3, "crash"), now);
+            case 2 -> record.restarting(TestRecords.history(3, "crash"), false, now);
             case 3 -> record.stopping(now);
             case 4 -> record.released("node-c", null, now);
             case 5 -> record.removed(TestRecords.failure("gone"), now);
@@ -78,7 +78,7 @@ class ChildRecordTest {
         assertThat(released.state()).isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4)
                         .running(5)
-                        .restarting(TestRecords.history(1, "crash"), 6)
+                        .restarting(TestRecords.history(1, "crash"), false, 6)
                         .state())
                 .isEqualTo(state);
         assertThat(released.claimedBy("node-b", 4).released(null, null, 7).state())
@@ -115,7 +115,7 @@ class ChildRecordTest {
     void movesKeepHistoryAndRemovalClearsIt() {
         ChildRecord moved = TestRecords.created(1)
                 .running(2)
-                .restarting(TestRecords.history(1, "first"), 3)
+                .restarting(TestRecords.history(1, "first"), false, 3)
                 .released("node-b", null, 4)
                 .claimedBy("node-b", 5)
                 .running(6);
@@ -128,7 +128,8 @@ class ChildRecordTest {
 
     @Test
     void longRunBeforeMoveForgetsEarlierCrashes() {
-        ChildRecord crashed = TestRecords.created(1).running(2).restarting(TestRecords.history(8, "no database"), 3);
+        ChildRecord crashed =
+                TestRecords.created(1).running(2).restarting(TestRecords.history(8, "no database"), false, 3);
         ChildRecord running = crashed.running(4);
 
         assertThat(running.released("node-b", null, 5_000).history().failures()).isEqualTo(8);
@@ -201,10 +202,13 @@ class ChildRecordTest {
                         .history()
                         .suspicion())
                 .isEqualTo(PoisonSuspicion.TRUSTED);
-        assertThat(elsewhere.restarting(elsewhere.history(), 3 + WELL).history().suspicion())
+        assertThat(elsewhere
+                        .restarting(elsewhere.history(), false, 3 + WELL)
+                        .history()
+                        .suspicion())
                 .isEqualTo(PoisonSuspicion.NONE);
         assertThat(elsewhere
-                        .restarting(elsewhere.history(), 2 + WELL)
+                        .restarting(elsewhere.history(), false, 2 + WELL)
                         .history()
                         .suspicion()
                         .deaths())

@@ -86,10 +86,40 @@ class RecordMergeTest {
         ChildRecord takenOver = before.claimedBy("d", 5_000).running(5_001);
 
         ChildRecord merged = RecordMerge.merge(before, checkpointed, true);
-        assertThat(merged.state()).containsExactly(1);
-        assertThat(merged.incarnation()).as("tells the host").isGreaterThan(before.incarnation());
+        assertThat(merged).isSameAs(checkpointed);
         assertThat(RecordMerge.merge(checkpointed, before, true)).isSameAs(checkpointed);
         assertThat(RecordMerge.merge(before, takenOver, true).host()).isEqualTo("d");
+    }
+
+    @Test
+    void twoOutdatedSidesDoNotOvertakeTheQuorum() {
+        ChildRecord outdated = RecordMerge.merge(before, checkpoint(1), true);
+        ChildRecord newest = checkpoint(2);
+
+        assertThat(RecordMerge.merge(newest, outdated, true)).isSameAs(newest);
+    }
+
+    /** A node that is cut off may suspect a child until its own lease ends. */
+    @Test
+    void suspicionDoesNotReplaceCheckpoint() {
+        ChildRecord suspected =
+                before.suspected(1, TestRecords.failure("node lost"), 2_000).withRevision(before.revision() + 1);
+        ChildRecord saved = checkpoint(1);
+
+        assertThat(RecordMerge.merge(suspected, saved, true)).isSameAs(saved);
+        assertThat(RecordMerge.merge(before, suspected, true)).isSameAs(before);
+    }
+
+    @Test
+    void restartOnPausedNodeDoesNotOvertakeTakeover() {
+        ChildRecord takenOver = before.claimedBy("d", 5_000).running(5_001);
+        ChildRecord restarted = before.restarting(RestartHistory.NONE, true, 9_000);
+
+        assertThat(RecordMerge.merge(takenOver, restarted, true)).isSameAs(takenOver);
+    }
+
+    private ChildRecord checkpoint(int number) {
+        return before.checkpointed(new byte[] {(byte) number}).withRevision(before.revision() + number);
     }
 
     @Test
@@ -194,7 +224,7 @@ class RecordMergeTest {
         histories.add(before);
         histories.add(taken);
         histories.add(taken.running(now + 1));
-        histories.add(taken.running(now + 1).restarting(RestartHistory.NONE, now + 2));
+        histories.add(taken.running(now + 1).restarting(RestartHistory.NONE, false, now + 2));
         histories.add(taken.running(now + 1).released(null, null, now + 2));
         histories.add(taken.running(now + 1).passive(null, now + 2));
         histories.add(taken.running(now + 1).quarantined(RestartHistory.NONE, now + 2));

@@ -24,7 +24,7 @@ class LeaseRequestTest {
     /** The announcement of the member was lost. If it did not count, each of the two nodes could become a majority. */
     @Test
     void memberThatRequestsLeaseIsCounted() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         SimulatedNode node = simulation.newNode();
         SimulatedNode silent = simulation.newNode();
         String[] owners = allOwnedBy(node);
@@ -43,7 +43,7 @@ class LeaseRequestTest {
     /** An application can fail during its start. If its node counted as lost, the other would stop its own children. */
     @Test
     void memberWithoutStartedSupervisorIsNotCounted() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         SimulatedNode node = simulation.newNode();
         SimulatedNode failing = simulation.newNode();
         String[] owners = allOwnedBy(node);
@@ -61,8 +61,26 @@ class LeaseRequestTest {
     }
 
     @Test
+    void nodeCutOffBeforeFirstLeaseCountsOthers() {
+        Simulation simulation = new Simulation(1, Set.of(), false);
+        SimulatedNode first = startNodes(simulation, 1).get(0);
+        SimulatedNode second = simulation.newNode();
+        Set<String> both = Set.of(first.id(), second.id());
+        simulation.runUntil(simulation.now() + 1_000);
+        second.beginWithoutSupervisor(both, allOwnedBy(first), 2);
+        second.directory().learn(first.directory().own());
+
+        second.directory().become(NodeState.READY);
+        second.hazelcast().membersChanged(Set.of(second.id()), 3);
+        second.keeper().start();
+        simulation.runUntil(simulation.now() + 1_000);
+
+        assertThat(second.guard().needed()).isEqualTo(2);
+    }
+
+    @Test
     void memberThatLeavesBeforeJoinIsNotCounted() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         SimulatedNode node = simulation.newNode();
         SimulatedNode failing = simulation.newNode();
         String[] owners = allOwnedBy(node);
@@ -80,7 +98,7 @@ class LeaseRequestTest {
     /** Frequent checkpoints need many confirmations, and each answer could start another round of requests. */
     @Test
     void manyConfirmationsNeedFewRequests() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         SimulatedNode node = simulation.newNode();
         simulation.grid.join(node);
         simulation.grid.join(simulation.newNode());
@@ -99,7 +117,7 @@ class LeaseRequestTest {
 
     @Test
     void largeClusterWithoutLeasesAsksLessOften() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         int size = Integer.getInteger("simulation.nodes", 30);
         List<SimulatedNode> nodes = startNodes(simulation, size);
         SimulatedNode node = nodes.get(0);
@@ -119,7 +137,7 @@ class LeaseRequestTest {
 
     @Test
     void largeClusterAsksOftenWhileChildrenWait() {
-        Simulation simulation = new Simulation(1, null, false);
+        Simulation simulation = new Simulation(1, Set.of(), false);
         List<SimulatedNode> nodes = startNodes(simulation, 30);
         SimulatedNode node = nodes.get(0);
         simulation.runUntil(simulation.now() + 1_000);

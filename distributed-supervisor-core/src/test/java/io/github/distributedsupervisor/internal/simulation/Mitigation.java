@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import org.jspecify.annotations.Nullable;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** The rules that keep the promises of the library. A test switches off one at a time and looks for a failure. */
 public enum Mitigation {
@@ -26,29 +27,40 @@ public enum Mitigation {
     MERGED_START("when both sides of a split start a child and one start fails, the child of the other side stays"),
     COMPARE_AND_SET("a record changes only if it still has the revision that the writer has read"),
     SAME_INCARNATION("a child is claimed only if its record still has the incarnation that was found to have ended"),
-    HOST_ALIVE("a child is claimed only when its host is not a member any more", SAME_INCARNATION),
+    HOST_ALIVE("a child is claimed only when its host is not a member any more"),
     STILL_TOGETHER("a claim decided before a split is not written after it"),
     ONCE_ON_A_NODE("an instance that has left a node does not start there again"),
     REMOVE_WHEN_GONE("a record is not removed while its instance still exists on this node"),
     LAPSE("children that wait for a new lease continue when it comes"),
-    BEFORE_IT_CAME("a new node also waits for leases that were confirmed before it joined");
+    BEFORE_IT_CAME("a new node also waits for leases that were confirmed before it joined"),
+    REFUSES_NEW("a node that leaves refuses a child whose start was still being saved"),
+    MEMBER_RUNS("the lease ends with the Hazelcast member"),
+    CONFIRMATION("a change counts only when a quorum has confirmed the lease after it"),
+    CHECKPOINT_BACKUPS("a checkpoint counts only when the backups have it"),
+    CLUSTER_TIME("records use the time of the cluster, not that of the machine"),
+    AWAITS_THREAD("a child that ignores its interruption starts elsewhere only when its thread has ended"),
+    FOREIGN_MEMBERS("a member without a supervisor is not counted"),
+    TAKEN_NAMES("the name of a running child stays taken when its record is missing");
 
     private final String meaning;
-    private final @Nullable Mitigation before;
 
     Mitigation(String meaning) {
-        this(meaning, null);
-    }
-
-    Mitigation(String meaning, @Nullable Mitigation before) {
         this.meaning = meaning;
-        this.before = before;
     }
 
-    /** Another rule that prevents the same failure. It is switched off together with this one. */
-    @Nullable
-    Mitigation before() {
-        return before;
+    /** The other rules that prevent the same failure. They are switched off together with this one. */
+    Set<Mitigation> twins() {
+        return switch (this) {
+            case HOST_ALIVE -> Set.of(SAME_INCARNATION);
+            case SAME_INCARNATION -> Set.of(HOST_ALIVE);
+            default -> Set.of();
+        };
+    }
+
+    Set<Mitigation> withTwins() {
+        Set<Mitigation> all = EnumSet.of(this);
+        all.addAll(twins());
+        return all;
     }
 
     String meaning() {

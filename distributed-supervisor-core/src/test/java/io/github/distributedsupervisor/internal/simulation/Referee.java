@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the promises of the library. For example, no older instance of a child may write after a newer one. */
 final class Referee {
@@ -27,6 +28,7 @@ final class Referee {
     private final Map<String, Long> written = new HashMap<>();
     private final Map<String, SimulatedProcess> lastWriter = new HashMap<>();
     private final Map<UUID, Long> states = new HashMap<>();
+    private final Map<UUID, Long> checkpoints = new HashMap<>();
     private final Map<UUID, Run> runs = new HashMap<>();
     /** The last instance of a job that ended by itself. */
     private SimulatedProcess finished;
@@ -35,6 +37,7 @@ final class Referee {
     private final Set<String> ending = new TreeSet<>();
     private final Set<String> mustNotRun = new TreeSet<>();
     private final Set<Integer> partitionsLost = new TreeSet<>();
+    private final Set<Integer> copiesLost = new TreeSet<>();
     private int starts;
     private int losses;
     private boolean split;
@@ -50,6 +53,10 @@ final class Referee {
         this.simulation = simulation;
     }
 
+    int losses() {
+        return losses;
+    }
+
     int starts() {
         return starts;
     }
@@ -62,6 +69,12 @@ final class Referee {
         List<SimulatedProcess> others = alive.computeIfAbsent(process.name(), name -> new ArrayList<>(2));
         checkAlone(process, others);
         others.add(process);
+        check(!process.node().drained(), () -> "begins on a node that was drained: " + process);
+        long confirmed = checkpoints.getOrDefault(process.madeBy(), 0L);
+        check(
+                process.handled() >= confirmed || copiesLost.contains(Simulation.partitionOf(process.name())),
+                () -> "a confirmed checkpoint was lost: " + process + " begins with " + process.handled() + " after "
+                        + confirmed);
         check(
                 finished == null
                         || !finished.madeBy().equals(process.madeBy())
@@ -78,7 +91,18 @@ final class Referee {
                 () -> "the state went back: " + process + " begins with " + process.handled() + " after " + state);
     }
 
+    void confirmed(SimulatedProcess process, long state) {
+        simulation.trace(process, "has a checkpoint:", state);
+        checkpoints.merge(process.madeBy(), state, Math::max);
+    }
+
+    /** Called when a child is stopped for good. A very late copy of its start request may create it again. */
+    void stopsForGood(SimulatedProcess process) {
+        checkpoints.remove(process.madeBy());
+    }
+
     void handles(SimulatedProcess process) {
+        check(!process.node().over(), () -> "runs without its Hazelcast member: " + process);
         checkAlone(process, alive.get(process.name()));
         long highest = written.getOrDefault(process.name(), 0L);
         SimulatedProcess before = lastWriter.put(process.name(), process);
@@ -135,6 +159,7 @@ final class Referee {
     void endedByItself(SimulatedProcess process) {
         if (process.name().equals(SimulatedClients.JOB)) {
             finished = process;
+            stopsForGood(process);
         }
     }
 
@@ -186,31 +211,68 @@ final class Referee {
         partitionsLost.add(partition);
     }
 
+    /** Called when a cluster that may run children has no copy of a partition. */
+    void hasLost(int partition) {
+        mayHaveLost(partition);
+        copiesLost.add(partition);
+    }
+
     // ---- at the end
 
-    void checkConverged(SimulatedCluster cluster) {
-        for (String name : Simulation.NAMES) {
-            int partition = Simulation.partitionOf(name);
-            SimulatedNode owner = cluster.owner(partition);
+    /** Describes a promise that is broken when the cluster is at rest; null when there is none. */
+    @Nullable
+    String problem(SimulatedCluster cluster) {
+        long children = 0;
+        for (String name : simulation.names) {
+            SimulatedNode owner = cluster.owner(Simulation.partitionOf(name));
             ChildRecord record = owner.store().read(name);
             List<SimulatedProcess> running = alive.getOrDefault(name, List.of());
-            check(running.size() < 2, () -> "more than one runs in the end: " + running);
-            SimulatedProcess process = running.isEmpty() ? null : running.get(0);
             boolean live = record != null && record.live();
-            check(live || process == null, () -> "removed, but runs: " + process + ", " + record);
-            if (live && record.phase() == Phase.PASSIVE) {
-                check(process == null, () -> "sleeps, but runs: " + process + ", " + record);
-            } else if (live && record.phase() == Phase.QUARANTINED) {
-                check(process == null && losses > 1, () -> "quarantined: " + process + ", " + record);
-            } else if (live) {
-                checkDescribes(record, process, homeOf(record, owner, cluster));
+            String problem = live
+                    ? problemOfLive(record, running, homeOf(record, owner, cluster))
+                    : problemOfRemoved(name, running);
+            if (problem != null) {
+                return problem + ": " + name + ", " + running + ", " + record;
             }
-            boolean sure = !partitionsLost.contains(partition);
-            check(
-                    live || !sure || !mustRun.contains(name),
-                    () -> "was started and never terminated, but is lost: " + name + ", " + record);
-            check(!live || !sure || !mustNotRun.contains(name), () -> "was terminated, but lives: " + record);
+            children += live ? 1 : 0;
         }
+        long counted = cluster.members().stream()
+                .mapToLong(node -> node.host().catalog.counts().total())
+                .sum();
+        return counted == children ? null : "the nodes count wrongly: " + counted + " of " + children + " children";
+    }
+
+    /** Whether a child may have killed a node. */
+    boolean hasSuspects(SimulatedCluster cluster) {
+        return cluster.members().stream()
+                .flatMap(member -> member.store().all().stream())
+                .anyMatch(record -> record.history().suspicion().deaths() > 0);
+    }
+
+    private @Nullable String problemOfRemoved(String name, List<SimulatedProcess> running) {
+        if (!running.isEmpty()) {
+            return "removed, but runs";
+        }
+        boolean kept = simulation.store != null || !partitionsLost.contains(Simulation.partitionOf(name));
+        return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;
+    }
+
+    private @Nullable String problemOfLive(ChildRecord record, List<SimulatedProcess> running, String home) {
+        String name = record.name();
+        if (mustNotRun.contains(name) && !partitionsLost.contains(Simulation.partitionOf(name))) {
+            return "was terminated, but lives";
+        }
+        if (record.phase() == Phase.PASSIVE) {
+            return running.isEmpty() ? null : "sleeps, but runs";
+        }
+        if (record.phase() == Phase.QUARANTINED) {
+            boolean hasReason = losses > 1 || (name.equals(SimulatedClients.FRAGILE) && simulation.hasCrashed(name));
+            return running.isEmpty() && hasReason ? null : "quarantined";
+        }
+        if (running.size() != 1) {
+            return running.isEmpty() ? "runs nowhere" : "more than one runs in the end";
+        }
+        return problemOfRunning(record, running.get(0), home);
     }
 
     private static String homeOf(ChildRecord record, SimulatedNode owner, SimulatedCluster cluster) {
@@ -219,26 +281,26 @@ final class Referee {
             if (record.spec().pin() != null && record.spec().pin().node().equals(member.process())) {
                 return member.id();
             }
-            members.add(member.id());
+            if (!member.foreign()) {
+                members.add(member.id());
+            }
         }
         return Placement.choose(record.name(), owner.id(), members);
     }
 
-    private void checkDescribes(ChildRecord record, SimulatedProcess process, String home) {
-        check(process != null, () -> "runs nowhere: " + record);
-        check(
-                process.node().id().equals(home),
-                () -> "belongs to " + home + ", but runs elsewhere: " + process + ", " + record);
-        check(
-                process.incarnation() == record.incarnation()
-                        && process.node().id().equals(record.host()),
-                () -> "the record does not describe what runs: " + process + ", " + record);
-        check(process.mayAct(), () -> "may not run: " + process);
+    private @Nullable String problemOfRunning(ChildRecord record, SimulatedProcess process, String home) {
+        if (!process.node().id().equals(home)) {
+            return "belongs to " + home + ", but runs elsewhere";
+        }
+        if (process.incarnation() != record.incarnation() || !home.equals(record.host())) {
+            return "the record does not describe what runs";
+        }
+        if (!process.mayAct() || process.waits()) {
+            return "may not run";
+        }
         Run last = runs.get(process.madeBy());
-        check(
-                record.spec().runs().isEmpty()
-                        || (last != null && process.node().time().epochMillis() - last.scheduledFor() < LONGEST_DELAY),
-                () -> "its schedule stands still: " + process + " since " + last);
+        boolean recent = last != null && process.node().time().epochMillis() - last.scheduledFor() < LONGEST_DELAY;
+        return recent || record.spec().runs().isEmpty() ? null : "its schedule stands still";
     }
 
     void check(boolean holds, Supplier<String> message) {

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.transport.NodeReply.Status;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -28,6 +29,12 @@ final class SimulatedClients {
 
     static final String TYPE = "type";
     static final RestartIntensity OFTEN = new RestartIntensity(RestartIntensity.MOST, Duration.ofSeconds(1));
+    static final int CHILDREN = 9;
+    /** Goes into quarantine at its second crash. */
+    static final String FRAGILE = "child-3";
+    /** Kills its nodes, if the scenario has such a child. */
+    static final String POISON = "child-4";
+
     private static final String SLEEPER = "child-6";
     /** A temporary child, which ends when its work is done. */
     static final String JOB = "child-7";
@@ -50,7 +57,13 @@ final class SimulatedClients {
         for (int i = 0; i < 4; i++) {
             startAgainAndAgain("child-" + i, until);
         }
-        for (String name : List.of("child-4", "child-5")) {
+        if (simulation.scenario.hasPoison()) {
+            List<String> crowd = new ArrayList<>(simulation.names.subList(CHILDREN, simulation.names.size()));
+            crowd.add(POISON);
+            crowd.forEach(
+                    name -> simulation.after(simulation.between(6_000, 6_100), () -> start(name, Restart.PERMANENT)));
+        }
+        for (String name : simulation.scenario.hasPoison() ? List.of("child-5") : List.of("child-4", "child-5")) {
             long at = simulation.between(0, 3_000);
             simulation.after(at, () -> start(name, Restart.PERMANENT));
             simulation.after(
@@ -70,6 +83,13 @@ final class SimulatedClients {
             }
         }
         startAndTerminate(IN_TURN, until);
+        simulation.after(
+                simulation.between(0, until),
+                () -> request(
+                        NodeRequest.about(NodeRequest.Kind.RELEASE_FROM_QUARANTINE, FRAGILE, 0),
+                        FRAGILE,
+                        simulation.now() + PATIENCE,
+                        status -> {}));
         for (int i = simulation.random.nextInt(6); i > 0; i--) {
             String name = "child-" + simulation.random.nextInt(6);
             simulation.after(simulation.between(3_000, until), () -> operate(name));
@@ -143,17 +163,22 @@ final class SimulatedClients {
                 new byte[0],
                 restart,
                 Shutdown.infinity(),
-                OFTEN,
+                name.equals(FRAGILE) ? new RestartIntensity(1, Duration.ofMinutes(1)) : OFTEN,
                 null,
                 name.equals(SLEEPER) ? ASLEEP_AFTER : 0,
                 Set.of(),
-                stays && !orGet && !simulation.idle ? List.of(BEAT) : List.of(),
+                stays && !orGet && !simulation.idle && isBusy(name) ? List.of(BEAT) : List.of(),
                 false);
         request(NodeRequest.start(spec, id), name, simulation.now() + PATIENCE, status -> {
             if (stays && (status == Status.OK || (orGet && status == Status.TAKEN))) {
                 then.run();
             }
         });
+    }
+
+    /** Whether a child gets messages. The many children of a stampede get none. */
+    static boolean isBusy(String name) {
+        return name.length() == JOB.length() && !name.endsWith("9");
     }
 
     /** Wakes the child, as a waiting message does. */
@@ -268,8 +293,8 @@ final class SimulatedClients {
     }
 
     private @Nullable SimulatedNode anyNode() {
-        List<SimulatedNode> awake =
-                simulation.nodes().stream().filter(SimulatedNode::awake).toList();
+        List<SimulatedNode> awake = new ArrayList<>(simulation.nodes());
+        awake.removeIf(node -> !node.awake());
         return awake.isEmpty() ? null : awake.get(simulation.random.nextInt(awake.size()));
     }
 }

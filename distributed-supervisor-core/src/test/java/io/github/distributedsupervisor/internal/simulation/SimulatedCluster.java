@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Simulates a Hazelcast cluster: its members, partition owners and backups. Members learn of changes late. */
 final class SimulatedCluster {
@@ -24,6 +25,9 @@ final class SimulatedCluster {
     private final Set<SimulatedNode> lite = new HashSet<>();
     private final SimulatedNode[] owners = new SimulatedNode[Simulation.PARTITIONS];
     private final long[] ownedSince = new long[Simulation.PARTITIONS];
+    /** The version of the member list with which each partition last lost a backup. */
+    private final long[] backupLostIn = new long[Simulation.PARTITIONS];
+
     private final List<Set<SimulatedNode>> backups = new ArrayList<>();
     private final List<Set<SimulatedNode>> stale = new ArrayList<>();
     private boolean migrating;
@@ -84,13 +88,17 @@ final class SimulatedCluster {
     }
 
     boolean quiet() {
-        return !migrating && !merging && simulation.now() > lastNews + 100;
+        return quietFor(100);
+    }
+
+    boolean quietFor(long millis) {
+        return !migrating && !merging && simulation.now() > lastNews + millis;
     }
 
     private List<SimulatedNode> dataMembers() {
         List<SimulatedNode> data = new ArrayList<>(members);
         data.removeAll(lite);
-        data.removeIf(SimulatedNode::over);
+        data.removeIf(member -> member.over() || member.foreign());
         return data;
     }
 
@@ -153,7 +161,7 @@ final class SimulatedCluster {
         for (int partition = 0; partition < owners.length; partition++) {
             owners[partition] = whole.owners[partition];
             backups.get(partition).addAll(whole.backups.get(partition));
-            backups.get(partition).retainAll(members);
+            backupLostIn[partition] = whole.backupLostIn[partition];
             stale.get(partition).addAll(whole.stale.get(partition));
         }
         publishMembers(null);
@@ -163,7 +171,7 @@ final class SimulatedCluster {
     /** Takes over members and records of a smaller cluster. */
     void takeIn(SimulatedCluster smaller, List<SimulatedNode> movers) {
         List<ChildRecord> records = new ArrayList<>();
-        for (String name : Simulation.NAMES) {
+        for (String name : simulation.names) {
             SimulatedNode owner = smaller.owners[Simulation.partitionOf(name)];
             ChildRecord record = owner == null || !movers.contains(owner)
                     ? null
@@ -184,7 +192,7 @@ final class SimulatedCluster {
             int partition = Simulation.partitionOf(record.name());
             SimulatedNode owner = owners[partition];
             if (owner == null) { // no member takes partitions any more
-                simulation.referee.mayHaveLost(partition);
+                simulation.referee.hasLost(partition);
                 continue;
             }
             ChildRecord merged = owner.store()
@@ -220,7 +228,7 @@ final class SimulatedCluster {
             if (member != joiner) {
                 tell(
                         member,
-                        simulation.calm() ? 50 : 1_500,
+                        simulation.calm() ? 50 : simulation.scenario.latestNewsMillis(),
                         node -> node.hazelcast().membersChanged(now, stamp));
             }
         }
@@ -245,14 +253,16 @@ final class SimulatedCluster {
         List<SimulatedNode> data = dataMembers();
         if (data.isEmpty()) {
             for (int partition = 0; partition < owners.length; partition++) {
-                simulation.referee.mayHaveLost(partition);
+                simulation.referee.hasLost(partition);
                 owners[partition] = null; // until a member comes that takes partitions
                 backups.get(partition).clear();
             }
             return;
         }
         for (int partition = 0; partition < owners.length; partition++) {
-            backups.get(partition).retainAll(members);
+            if (backups.get(partition).retainAll(members)) {
+                backupLostIn[partition] = membersVersion;
+            }
             if (owners[partition] != null && !members.contains(owners[partition])) {
                 SimulatedNode promoted = backups.get(partition).stream()
                         .filter(copy -> !copy.over())
@@ -262,6 +272,9 @@ final class SimulatedCluster {
                 if (lost) {
                     promoted = data.get(simulation.random.nextInt(data.size()));
                     promoted.store().clear(partitionIs(partition));
+                    if (data.size() > 1) {
+                        simulation.referee.hasLost(partition);
+                    }
                 }
                 if (lost || stale.get(partition).contains(promoted)) {
                     simulation.trace("PARTITION", partition, lost ? "IS LOST" : "IS OLD", promoted);
@@ -379,7 +392,15 @@ final class SimulatedCluster {
         }
     }
 
+    /** Removes all records, as a Hazelcast client can. */
+    void clearMap() {
+        members.forEach(member -> member.store().clear(name -> true));
+        IntStream.range(0, owners.length).forEach(simulation.referee::hasLost);
+    }
+
+    /** Whether the owner waits in vain for a backup: one that is outdated, or one whose loss it has not noticed yet. */
     boolean missesBackups(int partition) {
-        return !Collections.disjoint(backups.get(partition), stale.get(partition));
+        return !Collections.disjoint(backups.get(partition), stale.get(partition))
+                || !owners[partition].hazelcast().hasSeen(backupLostIn[partition]);
     }
 }

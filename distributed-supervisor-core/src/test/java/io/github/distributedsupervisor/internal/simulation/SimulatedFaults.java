@@ -1,34 +1,173 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Causes random faults in a simulated cluster. */
 final class SimulatedFaults {
 
-    private static final int MOST_NODES = 5;
+    static final int MOST_NODES = 5;
 
     private final Simulation simulation;
+    /** How many faults wait for the next claim or creation of a child. */
+    private int atClaim;
+
+    private boolean atLeaseRequest;
+    private int killed;
 
     SimulatedFaults(Simulation simulation) {
         this.simulation = simulation;
     }
 
     void begin(long until) {
-        int faults = 2 + simulation.random.nextInt(5);
-        for (int i = 0; i < faults; i++) {
-            simulation.after(simulation.between(1_500, until), this::fault);
+        switch (simulation.scenario) {
+            case REPLACEMENT -> repeat(1, 6_000, 10_000, this::splitAndReplace);
+            case CLEARED_MAP -> repeat(3, 11_000, until, this::clearMap);
+            case POISON, STAMPEDE -> {} // the child causes the faults
+            case TIMED_FAULTS -> {
+                repeat(2, 1_500, until / 2, () -> fault(null));
+                repeat(3, 1_500, until, () -> atClaim++);
+                repeat(1, 1_500, until, () -> atLeaseRequest = true);
+            }
+            case DOUBLE_FAULTS -> repeat(1 + simulation.random.nextInt(3), 1_500, until, this::twoFaults);
+            default -> repeat(2 + simulation.random.nextInt(5), 1_500, until, () -> fault(null));
         }
+        if (simulation.scenario == Scenario.STORE) {
+            repeat(3, 0, until, this::troubleStore);
+        } else if (simulation.scenario == Scenario.FOREIGN_MEMBERS) {
+            repeat(1 + simulation.random.nextInt(5), 1_500, until, this::addForeignMember);
+        }
+    }
+
+    private void repeat(int times, long from, long until, Runnable fault) {
+        for (int i = 0; i < times; i++) {
+            simulation.after(simulation.between(from, until), () -> {
+                if (!simulation.calm()) {
+                    fault.run();
+                }
+            });
+        }
+    }
+
+    /** The second fault comes while the cluster reacts to the first, or when it takes the children over. */
+    private void twoFaults() {
+        SimulatedNode first = fault(null);
+        boolean soon = simulation.chance(50);
+        repeat(1, soon ? 0 : 2_500, soon ? 1_000 : 6_500, () -> fault(simulation.chance(40) ? first : null));
+    }
+
+    /** Called before a node writes a record. */
+    void writes(SimulatedNode writer, ChildRecord record) {
+        if (atClaim == 0 || record.phase() != Phase.STARTING) {
+            return;
+        }
+        atClaim--;
+        SimulatedNode host = Objects.requireNonNullElse(simulation.nodeOf(record.host()), writer);
+        repeat(1, 0, 8, () -> {
+            if (simulation.chance(50) && !simulation.network.isWhole()) {
+                heal();
+            } else if (simulation.chance(30) && simulation.store != null && ready().size() > 1 && host.isReady()) {
+                host.drain();
+            } else {
+                fault(simulation.chance(70) ? host : null);
+                simulation.grid.checkAfter(simulation.between(0, 2_000));
+            }
+        });
+    }
+
+    /** Pauses the node for almost a lease, or delays the answers and then cuts it off. */
+    void asksForLease(SimulatedNode node) {
+        if (!atLeaseRequest || simulation.calm()) {
+            return;
+        }
+        atLeaseRequest = false;
+        long lease = node.lease().toMillis();
+        if (simulation.chance(50)) {
+            repeat(1, 0, 1, () -> pause(node, simulation.between(lease * 3 / 4, lease), false));
+        } else {
+            simulation.network.slowDown(node, simulation.between(lease / 4, lease * 3 / 4));
+            repeat(1, 0, lease, () -> cut("FROM A SLOW NODE", List.of(node), ready(), 0));
+        }
+    }
+
+    private List<SimulatedNode> ready() {
+        return simulation.nodes().stream().filter(SimulatedNode::isReady).collect(Collectors.toList());
+    }
+
+    private void troubleStore() {
+        simulation.store.failing = simulation.chance(30);
+        simulation.storeMillis = simulation.chance(80) ? 3_000 : 15_000;
+        atClaim += simulation.random.nextInt(2);
+        simulation.trace("THE STORE IS", simulation.store.failing ? "DOWN" : "SLOW");
+        simulation.after(simulation.between(1_000, 8_000), this::repairStore);
+    }
+
+    private void repairStore() {
+        simulation.store.failing = false;
+        simulation.storeMillis = 10;
+    }
+
+    private void addForeignMember() {
+        if (simulation.grid.quiet()) {
+            SimulatedNode member = simulation.newNode();
+            member.becomeForeign();
+            simulation.grid.join(member);
+            repeat(
+                    simulation.random.nextInt(2),
+                    1_000,
+                    10_000,
+                    () -> simulation.end(member, simulation.between(0, 4_000)));
+        }
+    }
+
+    private void clearMap() {
+        // a node that has just become a coordinator does not know yet which names are taken
+        if (simulation.grid.quiet() && simulation.grid.only().quietFor(2 * Simulation.SWEEP)) {
+            simulation.trace("THE MAP IS CLEARED");
+            simulation.grid.only().clearMap();
+        }
+    }
+
+    private void splitAndReplace() {
+        List<SimulatedNode> all = new ArrayList<>(simulation.nodes());
+        if (all.stream().anyMatch(SimulatedNode::leaseIsOver)) {
+            return; // a node that has never had a lease is like a new one
+        }
+        Collections.shuffle(all, simulation.random);
+        SimulatedNode added = simulation.newNode();
+        all.add(0, added);
+        separate(all.subList(0, all.size() / 2), all, 2);
+        simulation.grid.checkAfter(simulation.between(300, 2_000));
+        simulation.after(simulation.between(2_000, 5_000), () -> simulation.grid.join(added));
+    }
+
+    /** Ends a node because of a child. A new node replaces it when its confirmations of leases have ended. */
+    void killedByChild(SimulatedNode node) {
+        simulation.trace(node, "IS KILLED BY A CHILD");
+        // with only six partitions, the children of a stampede stay together, so it takes longer to find the cause
+        int most = simulation.scenario == Scenario.STAMPEDE ? 6 : 3;
+        simulation.referee.check(++killed <= most, () -> "a child has killed " + killed + " nodes");
+        simulation.end(node, simulation.between(20, 900));
+        simulation.after(
+                QuorumGuard.holdOf(Simulation.LONGEST_LEASE).toMillis(),
+                () -> simulation.grid.join(simulation.newNode()));
     }
 
     /** Ends all faults. If too few nodes are left that a quorum has confirmed, a majority of new nodes joins. */
     void end() {
         heal();
-        int needed = 0;
-        int counted = 0;
+        if (simulation.store != null) {
+            repairStore();
+        }
+        int needed = 1;
+        int counted = 1;
         for (SimulatedNode node : simulation.nodes()) {
             if (node.paused()) {
                 node.resume(false);
@@ -38,9 +177,9 @@ final class SimulatedFaults {
                 counted = Math.max(counted, node.guard().counted());
             }
         }
-        List<SimulatedNode> left =
-                simulation.nodes().stream().filter(SimulatedNode::isReady).toList();
-        if (left.stream().filter(node -> node.guard().wasConfirmed()).count() < needed) {
+        List<SimulatedNode> left = ready();
+        if (left.stream().filter(node -> node.guard().wasConfirmed()).count() < needed
+                && !simulation.scenario.hasPoison()) {
             for (int i = Math.min(left.size(), counted - needed); i < counted; i++) {
                 // waits for the end of leases that lost nodes have confirmed
                 simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
@@ -50,37 +189,55 @@ final class SimulatedFaults {
         simulation.grid.mergeAfter(500);
     }
 
-    private void fault() {
-        List<SimulatedNode> awake = new ArrayList<>();
-        simulation.nodes().stream().filter(SimulatedNode::isReady).forEach(awake::add);
-        if (simulation.calm() || awake.size() < 2) {
-            return;
-        }
+    /**
+     * @param wanted the node that the fault hits; null for any
+     * @return the node that it has hit
+     */
+    private @Nullable SimulatedNode fault(@Nullable SimulatedNode wanted) {
+        List<SimulatedNode> awake = ready();
         Collections.shuffle(awake, simulation.random);
+        if (wanted != null && wanted.awake()) {
+            awake.remove(wanted);
+            awake.add(0, wanted);
+        }
+        if (awake.size() < 2) {
+            return null;
+        }
         SimulatedNode chosen = awake.get(0);
         switch (simulation.random.nextInt(12)) {
             case 0 -> {
                 if (mayJoin(null)) {
                     SimulatedNode another = simulation.newNode();
                     simulation.grid.join(another, () -> mayJoin(another));
+                    return another;
                 }
             }
             case 1 -> {
-                if (simulation.chance(30)) {
+                if (chosen.isReady() && simulation.chance(30)) {
                     chosen.rest();
-                } else {
+                } else if (chosen.isReady()) {
                     chosen.drain();
                 }
             }
-            case 2, 3 -> {
-                simulation.trace(chosen, "CRASHES");
-                simulation.end(chosen, simulation.between(100, 4_000));
-            }
-            case 4, 5 -> pause(chosen, simulation.chance(50));
+            case 2, 3 -> crash(chosen);
+            case 4, 5 -> pause(chosen, simulation.between(100, 9_000), simulation.chance(50));
             case 6, 7, 8 -> cut("IN TWO", awake.subList(0, 1 + simulation.random.nextInt(awake.size() - 1)), awake, 2);
             case 9 -> cut("IN ONE DIRECTION", awake.subList(0, 1), awake, simulation.random.nextInt(2));
             case 10 -> cut("BETWEEN TWO", awake.subList(0, 1), awake.subList(1, 2), simulation.random.nextInt(3));
             default -> chosen.setClock(simulation.skew());
+        }
+        return chosen;
+    }
+
+    /** Ends a process. Sometimes only its Hazelcast member ends at first, as after an {@code OutOfMemoryError}. */
+    private void crash(SimulatedNode node) {
+        boolean onlyMember = simulation.chance(20);
+        simulation.trace(node, onlyMember ? "LOSES ITS MEMBER" : "CRASHES");
+        simulation.endMember(node, simulation.between(100, 4_000));
+        if (onlyMember) {
+            simulation.after(2_000, () -> simulation.end(node, 0));
+        } else {
+            simulation.end(node, 0);
         }
     }
 
@@ -107,11 +264,14 @@ final class SimulatedFaults {
         return alive < MOST_NODES && (whole || (alive < counted && forgotten));
     }
 
-    private void pause(SimulatedNode node, boolean clockStands) {
+    private void pause(SimulatedNode node, long millis, boolean clockStands) {
+        if (!node.awake()) {
+            return;
+        }
         simulation.trace(node, "STANDS STILL");
         node.pause();
         simulation.grid.checkAfter(simulation.between(300, 5_000));
-        simulation.after(simulation.between(100, 9_000), () -> {
+        simulation.after(millis, () -> {
             if (node.running() && node.paused()) {
                 simulation.trace(node, "GOES ON");
                 node.resume(clockStands);
@@ -120,23 +280,25 @@ final class SimulatedFaults {
         });
     }
 
-    /** @param direction which messages are lost: 0 for those of the first group, 1 for those to it, 2 for both */
     private void cut(String how, List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
         simulation.trace("THE NETWORK IS CUT", how, some);
+        separate(some, others, direction);
+        simulation.grid.checkAfter(simulation.between(300, 5_000));
+        simulation.after(simulation.between(300, 12_000), this::heal);
+    }
+
+    /** @param direction which messages are lost: 0 for those of the first group, 1 for those to it, 2 for both */
+    private void separate(List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
         for (SimulatedNode one : some) {
             for (SimulatedNode other : others) {
-                if (!some.contains(other)) {
-                    if (direction != 1) {
-                        simulation.network.cut(one, other);
-                    }
-                    if (direction != 0) {
-                        simulation.network.cut(other, one);
-                    }
+                if (!some.contains(other) && direction != 1) {
+                    simulation.network.cut(one, other);
+                }
+                if (!some.contains(other) && direction != 0) {
+                    simulation.network.cut(other, one);
                 }
             }
         }
-        simulation.grid.checkAfter(simulation.between(300, 5_000));
-        simulation.after(simulation.between(300, 12_000), this::heal);
     }
 
     private void heal() {

@@ -32,6 +32,7 @@ final class SimulatedGrid {
         SimulatedCluster cluster = clusterOf(asker);
         SimulatedNode owner = cluster == null ? null : cluster.owner(partition);
         boolean answers = owner != null
+                && !asker.over()
                 && owner.id().equals(asker.hazelcast().ownerOf(partition))
                 && owner.id().equals(owner.hazelcast().ownerOf(partition))
                 && cluster.ownerKnows(partition)
@@ -100,8 +101,10 @@ final class SimulatedGrid {
         SimulatedCluster cluster = null;
         for (SimulatedCluster each : clusters) {
             // a node that finds no running member forms a cluster of its own
-            boolean answers =
-                    !each.frozen() && each.members().stream().anyMatch(member -> !member.over() && !member.paused());
+            boolean answers = !each.frozen()
+                    && each.members().stream()
+                            .anyMatch(member ->
+                                    !member.over() && !member.paused() && simulation.network.connects(node, member));
             if (answers
                     && (cluster == null
                             || each.members().size() > cluster.members().size())) {

@@ -13,6 +13,7 @@ import com.hazelcast.version.MemberVersion;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,9 @@ final class SimulatedHazelcast {
     private Set<Member> members = Set.of();
     private Set<String> ids = Set.of();
     private long membersVersion;
+    private String localId;
+    private Member local;
+    private final String[] ownerIds = new String[Simulation.PARTITIONS];
 
     private record Owned(int getPartitionId, Member getOwner) implements Partition {}
 
@@ -51,7 +55,7 @@ final class SimulatedHazelcast {
         IMap<?, ?> map = stub(IMap.class, records);
         Cluster cluster = stub(Cluster.class, (method, arguments) -> switch (method) {
             case "getMembers" -> members;
-            case "getLocalMember" -> member(node.id());
+            case "getLocalMember" -> local();
             default -> throw new UnsupportedOperationException(method);
         });
         PartitionService service = stub(PartitionService.class, (method, arguments) -> switch (method) {
@@ -95,6 +99,14 @@ final class SimulatedHazelcast {
         return instance;
     }
 
+    private Member local() {
+        if (!node.id().equals(localId)) {
+            localId = node.id();
+            local = member(localId);
+        }
+        return local;
+    }
+
     private Member member(String id) {
         return known.computeIfAbsent(
                 id,
@@ -118,11 +130,12 @@ final class SimulatedHazelcast {
         Set<Member> now = new LinkedHashSet<>();
         current.forEach(id -> now.add(member(id)));
         members = now;
-        ids = current;
+        ids = new HashSet<>(current);
         membersVersion = version;
     }
 
     private void setOwner(int partition, String owner) {
+        ownerIds[partition] = owner;
         partitions[partition] = new Owned(partition, owner == null ? null : member(owner));
         allPartitions = new LinkedHashSet<>(Arrays.asList(partitions));
     }
@@ -155,7 +168,6 @@ final class SimulatedHazelcast {
     }
 
     String ownerOf(int partition) {
-        Member owner = partitions[partition].getOwner();
-        return owner == null ? null : owner.getUuid().toString();
+        return ownerIds[partition];
     }
 }

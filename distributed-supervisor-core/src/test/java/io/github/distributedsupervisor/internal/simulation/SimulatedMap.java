@@ -4,11 +4,9 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.query.PartitionPredicate;
 import com.hazelcast.query.Predicate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +34,7 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
             case "getAsync" -> read((String) arguments[0]);
             case "submitToKey" -> process((String) arguments[0], (EntryProcessor<String, Object, Object>) arguments[1]);
             case "values" -> values((Predicate<String, Object>) arguments[0]);
+            case "keySet" -> names((Predicate<String, Object>) arguments[0]);
             case "getAll" -> all((Set<String>) arguments[0]);
             default -> throw new UnsupportedOperationException(method);
         };
@@ -58,7 +57,11 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
             simulation.grid.backUp(name, owner);
             return outcome;
         };
-        atOwner(name, change, answer, true, simulation.now() + LONGEST);
+        if (node.storeCalls().blocking()) {
+            answer.complete(change.apply(ownerOf(name)));
+        } else {
+            atOwner(name, change, answer, true, simulation.now() + LONGEST);
+        }
         return answer;
     }
 
@@ -77,7 +80,9 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
                 return;
             }
             Object result = action.apply(owner);
-            boolean lost = (writes && simulation.grid.missesBackups(name, owner))
+            boolean lost = (writes
+                            && simulation.uses(Mitigation.CHECKPOINT_BACKUPS)
+                            && simulation.grid.missesBackups(name, owner))
                     || (!simulation.calm() && simulation.chance(2));
             if (!lost) {
                 node.after(simulation.network.hop(), () -> answer.complete(result));
@@ -85,22 +90,25 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
         });
     }
 
-    /** Returns all values of the partitions in the condition. If it names none, returns all values that match it. */
     private Collection<Object> values(Predicate<String, Object> condition) {
-        Set<Integer> wanted = new HashSet<>();
+        return all(names(condition)).values();
+    }
+
+    /** Returns the names in the partitions of the condition. If it has none, returns all names that match it. */
+    private Set<String> names(Predicate<String, Object> condition) {
+        boolean[] wanted = new boolean[Simulation.PARTITIONS];
+        boolean all = !(condition instanceof PartitionPredicate);
         if (condition instanceof PartitionPredicate<String, Object> some) {
-            some.getPartitionKeys().forEach(key -> wanted.add(Simulation.partitionOf((String) key)));
+            some.getPartitionKeys().forEach(key -> wanted[Simulation.partitionOf((String) key)] = true);
         }
-        List<Object> values = new ArrayList<>();
-        for (String name : Simulation.NAMES) {
-            if (wanted.isEmpty() || wanted.contains(Simulation.partitionOf(name))) {
-                Object value = value(name);
-                if (value != null && (!wanted.isEmpty() || condition.apply(Map.entry(name, value)))) {
-                    values.add(value);
-                }
+        Set<String> names = new LinkedHashSet<>();
+        for (String name : simulation.names) {
+            Object value = all || wanted[Simulation.partitionOf(name)] ? value(name) : null;
+            if (value != null && (!all || condition.apply(Map.entry(name, value)))) {
+                names.add(name);
             }
         }
-        return values;
+        return names;
     }
 
     private Map<String, Object> all(Set<String> names) {
@@ -115,10 +123,14 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
     }
 
     private Object value(String name) {
+        return ownerOf(name).store().value(name);
+    }
+
+    private SimulatedNode ownerOf(String name) {
         SimulatedNode owner = simulation.grid.reachableOwner(node, Simulation.partitionOf(name));
         if (owner == null) {
             throw SimulatedTransport.NO_ANSWER;
         }
-        return owner.store().value(name);
+        return owner;
     }
 }

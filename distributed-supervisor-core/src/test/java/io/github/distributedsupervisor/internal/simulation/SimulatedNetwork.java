@@ -2,30 +2,42 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers messages between simulated nodes. Can delay, lose, repeat and reorder them, and cut connections. */
 final class SimulatedNetwork {
 
+    private static final int MOST_PROCESSES = 256;
     private static final long SHORT = 1_000;
 
     private final Simulation simulation;
-    private final Set<Direction> cut = new HashSet<>();
-
-    private record Direction(String from, String to) {}
+    private final BitSet cut = new BitSet();
+    private @Nullable String slowReceiver;
+    private long slowMillis;
 
     SimulatedNetwork(Simulation simulation) {
         this.simulation = simulation;
     }
 
     void cut(SimulatedNode from, SimulatedNode to) {
-        cut.add(new Direction(from.process(), to.process()));
+        cut.set(direction(from, to));
+    }
+
+    private static int direction(SimulatedNode from, SimulatedNode to) {
+        return from.number() * MOST_PROCESSES + to.number();
+    }
+
+    /** Delays all messages to a node. */
+    void slowDown(SimulatedNode receiver, long millis) {
+        slowReceiver = receiver.id();
+        slowMillis = millis;
     }
 
     void heal() {
         cut.clear();
+        slowReceiver = null;
     }
 
     boolean isWhole() {
@@ -33,7 +45,7 @@ final class SimulatedNetwork {
     }
 
     boolean passes(SimulatedNode from, SimulatedNode to) {
-        return from == to || cut.isEmpty() || !cut.contains(new Direction(from.process(), to.process()));
+        return !cut.get(direction(from, to));
     }
 
     /** Whether messages pass in both directions. */
@@ -55,19 +67,21 @@ final class SimulatedNetwork {
         return simulation.random.nextInt(5);
     }
 
-    /** Sends a message without waiting for an answer. */
-    private void send(SimulatedNode from, String to, Consumer<SimulatedNode> message) {
-        deliver(from, to, message);
+    /** Sends a request or its answer. */
+    private void send(SimulatedNode from, String to, Pending pending, Consumer<SimulatedNode> message) {
+        deliver(from, to, pending, message);
         if (!simulation.calm() && simulation.chance(3)) {
-            deliver(from, to, message);
+            deliver(from, to, pending, message);
         }
     }
 
-    private void deliver(SimulatedNode from, String to, Consumer<SimulatedNode> message) {
+    private void deliver(SimulatedNode from, String to, Pending pending, Consumer<SimulatedNode> message) {
         if (!simulation.calm() && simulation.chance(2)) {
             return;
         }
-        simulation.after(hop(), () -> {
+        long delay = hop() + (to.equals(slowReceiver) ? slowMillis : 0);
+        pending.travelsUntil = Math.max(pending.travelsUntil, simulation.now() + delay);
+        simulation.after(delay, () -> {
             SimulatedNode receiver = simulation.nodeOf(to);
             if (receiver != null && passes(from, receiver)) {
                 receiver.run(() -> {
@@ -83,32 +97,40 @@ final class SimulatedNetwork {
     void ask(SimulatedNode from, String to, NodeRequest request, Consumer<NodeReply> answered, Runnable failed) {
         Pending pending = new Pending();
         String own = from.id();
-        send(from, to, receiver -> {
+        send(from, to, pending, receiver -> {
             pending.arrived = true;
             receiver.transport().asked(request, reply -> {
                 pending.sent = true;
-                send(receiver, own, asker -> pending.end(() -> answered.accept(reply)));
+                send(receiver, own, pending, asker -> pending.end(() -> answered.accept(reply)));
             });
         });
         watch(from, to, pending, failed);
     }
 
     private void watch(SimulatedNode from, String to, Pending pending, Runnable failed) {
-        from.after(simulation.between(SHORT / 2, SHORT), () -> {
-            SimulatedNode receiver = simulation.nodeOf(to);
-            boolean underWay = pending.arrived && !pending.sent;
-            if (underWay && receiver != null && receiver.running() && connects(from, receiver)) {
-                watch(from, to, pending, failed);
-            } else {
-                pending.end(failed);
+        simulation.after(simulation.between(SHORT / 2, SHORT), () -> {
+            if (!pending.over) {
+                from.run(() -> {
+                    if (mayBeAnswered(from, simulation.nodeOf(to), pending)) {
+                        watch(from, to, pending, failed);
+                    } else {
+                        pending.end(failed);
+                    }
+                });
             }
         });
+    }
+
+    private boolean mayBeAnswered(SimulatedNode from, @Nullable SimulatedNode receiver, Pending pending) {
+        return simulation.now() <= pending.travelsUntil
+                || (pending.arrived && !pending.sent && receiver != null && connects(from, receiver));
     }
 
     private static final class Pending {
         private boolean arrived;
         private boolean sent;
         private boolean over;
+        private long travelsUntil;
 
         /** Only the first result counts. */
         void end(Runnable result) {

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.cluster.WeakGuard;
+import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -84,9 +85,11 @@ final class SimulatedNode {
     private final SimulatedHazelcast hazelcast;
     private final SimulatedTransport transport;
     private final SimulatedThreads threads;
+    private final SimulatedStore storeCalls;
     private final WeakGuard guard;
     private final Registry registry;
     private final NodeDirectory directory;
+    private final WeakHost host;
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
     private String id;
@@ -94,6 +97,8 @@ final class SimulatedNode {
     private RegistryModel store;
     private boolean running;
     private boolean over;
+    private boolean foreign;
+    private boolean drained;
     private long endedAt;
     private boolean paused;
     private long pausedAt;
@@ -110,14 +115,23 @@ final class SimulatedNode {
         this.number = number;
         this.lease = Simulation.LEASES.get(number % Simulation.LEASES.size());
         this.patience = QuorumGuard.marginOf(lease).toMillis();
+        Settings settings = settings(lease);
         this.simulation = simulation;
         this.clock = clock;
         takeNewId();
         this.hazelcast = new SimulatedHazelcast(this, simulation);
         this.transport = new SimulatedTransport(this, simulation);
+        this.storeCalls = new SimulatedStore(this, simulation);
         this.threads = new SimulatedThreads(this, simulation);
-        this.time = new ClusterTime(clock);
-        this.guard = new WeakGuard(Quorum.majority(), lease, time, simulation::uses);
+        this.time = simulation.uses(Mitigation.CLUSTER_TIME)
+                ? new ClusterTime(clock)
+                : new ClusterTime(clock) {
+                    @Override
+                    public long epochMillis() {
+                        return clock.epochMillis();
+                    }
+                };
+        this.guard = new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
         this.registry = new WeakRegistry(this, threads, simulation);
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
@@ -130,7 +144,7 @@ final class SimulatedNode {
                         TYPES.known()),
                 time,
                 simulation);
-        WeakHost host = new WeakHost(
+        this.host = new WeakHost(
                 new WeakHost.Parts(
                         registry,
                         transport::control,
@@ -138,20 +152,41 @@ final class SimulatedNode {
                         NOBODY_LISTENS,
                         threads,
                         time,
-                        new ChildHost.Limits(settings(lease))),
+                        new ChildHost.Limits(settings)),
                 simulation);
 
-        this.parts = new NodeParts(
-                new NodeContext(
-                        hazelcast.instance(), directory, registry, transport, threads, guard, time, settings(lease)),
-                host,
-                TYPES,
-                reply -> {},
-                reply -> {});
+        this.parts =
+                new NodeParts(
+                        new NodeContext(
+                                hazelcast.instance(), directory, registry, transport, threads, guard, time, settings),
+                        host,
+                        TYPES,
+                        reply -> {},
+                        reply -> {}) {
+                    @Override
+                    protected TakenNames takenNames(Settings all) {
+                        return simulation.uses(Mitigation.TAKEN_NAMES)
+                                ? super.takenNames(all)
+                                : new TakenNames(0) {
+                                    @Override
+                                    protected boolean isTaken(String name, long nowMillis) {
+                                        return false;
+                                    }
+                                };
+                    }
+                };
     }
 
     String id() {
         return id;
+    }
+
+    Duration lease() {
+        return lease;
+    }
+
+    int number() {
+        return number;
     }
 
     /** The name of the process, which never changes. */
@@ -207,15 +242,43 @@ final class SimulatedNode {
         return store;
     }
 
+    SimulatedStore storeCalls() {
+        return storeCalls;
+    }
+
+    WeakHost host() {
+        return host;
+    }
+
+    /** Whether its process and its Hazelcast member run. */
     boolean running() {
-        return running;
+        return running && !over;
+    }
+
+    /** Whether its threads run, even without a Hazelcast member. */
+    boolean works() {
+        return running && !paused;
+    }
+
+    /** Whether it is a lite member without a supervisor. */
+    boolean foreign() {
+        return foreign;
+    }
+
+    void becomeForeign() {
+        foreign = true;
+    }
+
+    /** Whether a drain has reported that all children have left. */
+    boolean drained() {
+        return drained;
     }
 
     boolean paused() {
         return paused;
     }
 
-    /** Whether its process has ended. */
+    /** Whether its Hazelcast member has ended. */
     boolean over() {
         return over;
     }
@@ -225,7 +288,7 @@ final class SimulatedNode {
     }
 
     boolean awake() {
-        return running && !paused;
+        return works() && !over;
     }
 
     boolean isReady() {
@@ -270,7 +333,9 @@ final class SimulatedNode {
             return;
         }
         beginWithoutSupervisor(members, owners, version);
-        parts.attach().whenCompleteAsync((known, failure) -> parts.join(true), threads.control());
+        if (!foreign) {
+            parts.attach().whenCompleteAsync((known, failure) -> parts.join(true), threads.control());
+        }
     }
 
     void beginWithoutSupervisor(Set<String> members, String[] owners, long version) {
@@ -285,7 +350,10 @@ final class SimulatedNode {
                 .whenCompleteAsync(
                         (empty, failure) -> {
                             simulation.trace(id, "LEFT");
-                            simulation.end(this, simulation.between(0, 20));
+                            drained = Boolean.TRUE.equals(empty);
+                            after(
+                                    simulation.chance(30) ? simulation.between(0, 3_000) : 0,
+                                    () -> simulation.end(this, simulation.between(0, 20)));
                         },
                         threads.control());
     }
@@ -303,10 +371,14 @@ final class SimulatedNode {
                         threads.control());
     }
 
-    void end() {
-        running = false;
+    void endMember() {
         over = true;
         endedAt = simulation.now();
+    }
+
+    void end() {
+        endMember();
+        running = false;
         held.clear();
     }
 
@@ -357,7 +429,7 @@ final class SimulatedNode {
 
     /** Called when members or partition owners have changed. */
     void onEvent() {
-        if (running && !simulation.eventsSuppressed) {
+        if (running && !foreign && !simulation.eventsSuppressed) {
             parts.loop.wake();
         }
     }
@@ -389,7 +461,9 @@ final class SimulatedNode {
     /** Called when the merge has succeeded or failed. */
     void merged() {
         merging = false;
-        parts.merge.goOn();
+        if (!foreign) {
+            parts.merge.goOn();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
@@ -32,9 +33,12 @@ final class SimulatedProcess implements RunningChild {
     private long busyUntil;
     private long handled;
     private boolean repeats;
+    private boolean endsSoon;
     private @Nullable StopReason ownEnd;
     private ProcessOwner owner;
     private CompletableFuture<Stopped> canBeGivenUp;
+    private @Nullable CompletableFuture<Checkpoint> checkpoint;
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
     SimulatedProcess(ChildRecord record, SimulatedNode node, Simulation simulation) {
         this.name = record.name();
@@ -74,7 +78,7 @@ final class SimulatedProcess implements RunningChild {
         return begun
                 && !over
                 && !onlyEnds
-                && node.running()
+                && (node.running() || node.works())
                 && (simulation.uses(Mitigation.LEASE_CHECK) ? !node.leaseIsOver() : !node.paused());
     }
 
@@ -107,10 +111,12 @@ final class SimulatedProcess implements RunningChild {
         long duration = !simulation.calm() && simulation.chance(10)
                 ? simulation.between(100, 1_500)
                 : simulation.between(0, 20);
-        boolean fails = simulation.crashes(name, 3);
+        boolean fails = SimulatedClients.isBusy(name) && simulation.crashes(name, 3);
         busyUntil = simulation.now() + duration;
         node.after(duration, () -> {
-            if (fails) {
+            if (name.equals(SimulatedClients.POISON) && simulation.scenario.hasPoison()) {
+                simulation.faults.killedByChild(node);
+            } else if (fails) {
                 end();
                 owner.failedToStart(this, CRASH);
             } else {
@@ -122,7 +128,8 @@ final class SimulatedProcess implements RunningChild {
     @Override
     public void wake() {
         if (waiting) {
-            begin();
+            waiting = false;
+            node.after(0, begun ? this::handle : this::begin);
         }
     }
 
@@ -130,7 +137,9 @@ final class SimulatedProcess implements RunningChild {
     public void open() {
         if (!over && !open) {
             open = true;
-            node.after(simulation.between(1, 100), this::handle);
+            if (SimulatedClients.isBusy(name)) {
+                node.after(simulation.between(1, 100), this::handle);
+            }
         }
     }
 
@@ -138,26 +147,63 @@ final class SimulatedProcess implements RunningChild {
         if (!open || stopping) {
             return;
         }
-        if (simulation.now() < busyUntil) {
-            node.after(busyUntil - simulation.now(), this::handle);
+        if (isBusy()) {
+            whenFree(this::handle);
             return;
         }
-        long duration = 0;
-        if (node.mayRun()) {
-            simulation.referee.handles(this);
-            handled++;
-            duration = !simulation.calm() && simulation.chance(2)
-                    ? simulation.between(100, 2_500)
-                    : simulation.between(0, 20);
-            busyUntil = simulation.now() + duration;
-            boolean crashes = simulation.crashes(name, 1);
-            if (crashes || simulation.finishes(name)) {
-                busyUntil++; // nothing else begins before the end
-                node.after(duration, () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL));
-                return;
-            }
+        waiting = !node.mayRun();
+        if (waiting) {
+            return;
+        }
+        simulation.referee.handles(this);
+        handled++;
+        long duration =
+                !simulation.calm() && simulation.chance(2) ? simulation.between(100, 2_500) : simulation.between(0, 20);
+        busyUntil = simulation.now() + duration;
+        boolean crashes = simulation.crashes(name, 1);
+        if (crashes || simulation.finishes(name)) {
+            endsSoon = true;
+            busyUntil++; // no stop begins before the end
+            node.after(duration, () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL));
+            return;
+        }
+        if (!simulation.calm() && simulation.chance(8)) {
+            saveCheckpoint(handled);
         }
         node.after(duration + simulation.between(20, 300), this::handle);
+    }
+
+    private void saveCheckpoint(long state) {
+        checkpoint = owner.checkpoint(this, bytesOf(state));
+        checkpoint.thenRunAsync(() -> simulation.referee.confirmed(this, state), Runnable::run);
+    }
+
+    private static byte[] bytesOf(long state) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(state).array();
+    }
+
+    private boolean isBusy() {
+        return simulation.now() < busyUntil || (checkpoint != null && !checkpoint.isDone());
+    }
+
+    private void whenFree(Runnable action) {
+        if (checkpoint != null && !checkpoint.isDone()) {
+            checkpoint.whenCompleteAsync((saved, failure) -> node.after(0, action), Runnable::run);
+        } else {
+            node.after(Math.max(0, busyUntil - simulation.now()), action);
+        }
+    }
+
+    @Override
+    public void giveUpCheckpoint() {
+        if (checkpoint != null) {
+            checkpoint.completeExceptionally(SimulatedTransport.NO_ANSWER);
+        }
+    }
+
+    /** Whether it waits until its node may run children again. */
+    boolean waits() {
+        return waiting;
     }
 
     private void endByItself(StopReason reason) {
@@ -189,6 +235,9 @@ final class SimulatedProcess implements RunningChild {
         CompletableFuture<Stopped> stopped = new CompletableFuture<>();
         simulation.trace(this, "is to stop:", reason);
         repeats |= reason == StopReason.SUPERSEDED;
+        if (reason == StopReason.TERMINATED) {
+            whenFree(() -> simulation.referee.stopsForGood(this));
+        }
         if (reason == StopReason.FENCED) {
             if (!simulation.uses(Mitigation.STOP_WHEN_LOST) && !node.merging()) {
                 return stopped;
@@ -196,45 +245,48 @@ final class SimulatedProcess implements RunningChild {
             fenced = true;
             open = false;
         }
-        long busy = Math.max(0, busyUntil - simulation.now());
-        canBeGivenUp = giveUpAfter == null ? canBeGivenUp : stopped;
-        if (giveUpAfter != null && busy > giveUpAfter.toMillis()) {
-            node.after(
-                    giveUpAfter.toMillis(),
-                    () -> stopped.complete(new Stopped(over ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null)));
-        } else {
-            node.after(busy, () -> stopNow(capture, stopped));
+        if (giveUpAfter != null) {
+            canBeGivenUp = stopped;
+            node.after(giveUpAfter.toMillis(), () -> giveUp(stopped));
         }
+        boolean hangs = giveUpAfter == null
+                && (reason == StopReason.HANDOFF || reason == StopReason.NODE_STOPPING)
+                && !simulation.calm()
+                && simulation.chance(5);
+        whenFree(() -> stopNow(capture, hangs, stopped));
         return stopped;
     }
 
     @Override
     public boolean giveUpStop() {
-        return canBeGivenUp != null
-                && !stopping
-                && canBeGivenUp.complete(new Stopped(over ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null));
+        return canBeGivenUp != null && giveUp(canBeGivenUp);
     }
 
-    private void stopNow(boolean capture, CompletableFuture<Stopped> stopped) {
+    private boolean giveUp(CompletableFuture<Stopped> stopped) {
+        return !stopping && stopped.complete(new Stopped(over ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null));
+    }
+
+    /** @param hangs whether {@code onStop} ignores its interruption */
+    private void stopNow(boolean capture, boolean hangs, CompletableFuture<Stopped> stopped) {
         if (stopped.isDone()) {
             return; // given up
         }
         if (!begun || over) {
             over = true;
             stopped.complete(new Stopped(Stopped.End.DONE, null));
-        } else if (simulation.now() < busyUntil) { // a scheduled run has begun meanwhile
-            node.after(busyUntil - simulation.now(), () -> stopNow(capture, stopped));
+        } else if (isBusy()) { // a scheduled run has begun meanwhile
+            whenFree(() -> stopNow(capture, hangs, stopped));
         } else if (stopping) {
-            node.after(5, () -> stopNow(capture, stopped));
+            ended.thenRunAsync(() -> node.after(1, () -> stopNow(capture, hangs, stopped)), Runnable::run);
         } else {
             stops();
             open = false;
-            node.after(simulation.between(0, 300), () -> {
+            if (hangs) {
+                node.after(100, () -> stopped.complete(new Stopped(Stopped.End.ABANDONED, null)));
+            }
+            node.after(hangs ? simulation.between(500, 3_000) : simulation.between(0, 300), () -> {
                 end();
-                byte[] state = capture
-                        ? ByteBuffer.allocate(Long.BYTES).putLong(handled).array()
-                        : null;
-                stopped.complete(new Stopped(Stopped.End.DONE, state));
+                stopped.complete(new Stopped(Stopped.End.DONE, capture ? bytesOf(handled) : null));
             });
         }
     }
@@ -243,6 +295,12 @@ final class SimulatedProcess implements RunningChild {
         over = true;
         open = false;
         simulation.referee.ended(this);
+        ended.complete(null);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> whenIdle() {
+        return simulation.uses(Mitigation.AWAITS_THREAD) ? ended : CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -253,11 +311,11 @@ final class SimulatedProcess implements RunningChild {
     /** Waits until the child is free and its node may run children. */
     @Override
     public void run(DueRun run) {
-        node.after(Math.max(0, busyUntil - simulation.now()), () -> {
-            if (over || stopping) {
+        whenFree(() -> {
+            if (over || stopping || endsSoon) {
                 return; // the next instance does this run
             }
-            if (simulation.now() < busyUntil || !node.mayRun()) {
+            if (isBusy() || !node.mayRun()) {
                 node.after(20, () -> run(run));
             } else {
                 runNow(run);
@@ -287,14 +345,6 @@ final class SimulatedProcess implements RunningChild {
 
     @Override
     public void limitStart() {}
-
-    @Override
-    public CompletableFuture<@Nullable Void> whenIdle() {
-        return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public void giveUpCheckpoint() {}
 
     @Override
     public boolean awaitsAnswer() {

@@ -41,7 +41,7 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
 
     private void run() {
         awake = false;
-        while (!tasks.isEmpty() && node.awake()) {
+        while (!tasks.isEmpty() && node.works()) {
             tasks.remove().run();
         }
     }

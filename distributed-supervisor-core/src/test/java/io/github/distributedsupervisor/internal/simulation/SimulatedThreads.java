@@ -60,7 +60,7 @@ final class SimulatedThreads implements Threads {
 
     @Override
     public Executor store() {
-        return others;
+        return node.storeCalls()::block;
     }
 
     @Override

@@ -8,13 +8,15 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests between simulated nodes. */
 final class SimulatedTransport implements Transport {
 
-    static final RuntimeException NO_ANSWER = new Simulation.Violation("no answer");
+    /** Futures would wrap any other type in a new exception, which is slow. */
+    static final RuntimeException NO_ANSWER = new CompletionException("no answer", null);
 
     private final SimulatedNode node;
     private final Simulation simulation;
@@ -33,18 +35,22 @@ final class SimulatedTransport implements Transport {
 
     /** Handles a request to this node. */
     void asked(NodeRequest request, Consumer<NodeReply> replyTo) {
-        if (receiver == null) {
-            replyTo.accept(NodeReply.NONE);
-        } else {
+        if (receiver != null) {
             receiver.control(request, replyTo);
+        } else {
+            replyTo.accept(
+                    !node.foreign() || simulation.uses(Mitigation.FOREIGN_MEMBERS) ? NodeReply.NONE : NodeReply.RETRY);
         }
     }
 
     @Override
     public CompletableFuture<NodeReply> control(String to, NodeRequest request) {
         requests++;
+        if (request.kind() == NodeRequest.Kind.LEASE) {
+            simulation.faults.asksForLease(node);
+        }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();
-        if (node.hazelcast().sees(to)) {
+        if (!node.over() && node.hazelcast().sees(to)) {
             simulation.network.ask(node, to, request, answer::complete, () -> answer.completeExceptionally(NO_ANSWER));
         } else {
             answer.completeExceptionally(NO_ANSWER);

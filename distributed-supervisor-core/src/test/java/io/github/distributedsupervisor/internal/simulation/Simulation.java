@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,14 +31,17 @@ final class Simulation {
     static final int MAX_MOVES = 4;
     static final int PARTITIONS = 6;
     static final int FIRST_NODES = 3;
-    static final List<String> NAMES =
-            IntStream.range(0, 9).mapToObj(i -> "child-" + i).toList();
+    private static final int CROWD = 250;
     private static final long START = 1_000_000;
     private static final long FAULTS_UNTIL = 20_000;
     private static final long LONGEST_MESSAGE = 4_000;
+    private static final int LONGEST_DELAY = 1 << 11;
+    /** How long a child waits at most because it may have killed its node, and until it runs then. */
+    private static final long SUSPECTS_WAIT = 25_000;
+
     private static final long PATIENCE = 60_000;
-    private static final int TRACED = 200;
-    private static final Pattern ID = Pattern.compile("0000000(\\w)-0000-000(\\w)-0000-000000000000");
+    private static final int TRACED = Integer.getInteger("simulation.traced", 200);
+    private static final Pattern ID = Pattern.compile("000000(\\w\\w)-0000-000(\\w)-0000-000000000000");
 
     /** A broken promise. */
     static final class Violation extends RuntimeException {
@@ -47,20 +52,41 @@ final class Simulation {
         }
     }
 
+    private static final class Event {
+        final Runnable action;
+
+        @Nullable
+        Event next;
+
+        Event(Runnable action) {
+            this.action = action;
+        }
+    }
+
+    final Scenario scenario;
+    final List<String> names;
+    /** The store of all nodes; null for none. */
+    final @Nullable MemoryStore store;
+    /** How long a call of the store takes at most, at the moment. */
+    long storeMillis = 10;
+
     final Random random;
     final SimulatedNetwork network;
     final SimulatedGrid grid;
     final Referee referee;
+    final SimulatedFaults faults = new SimulatedFaults(this);
     final boolean eventsSuppressed;
     final boolean slow;
     /** Whether children have no schedules. Then no runs are written to the records. */
     final boolean idle;
 
-    private final Mitigation off;
+    private final Set<Mitigation> off;
     private final boolean traced;
     private final Deque<String> trace = new ArrayDeque<>();
-    /** The actions of each millisecond since the start. */
-    private final List<@Nullable Deque<Runnable>> events = new ArrayList<>();
+    /** The first and the last action of each of the next milliseconds. */
+    private final Event[] first = new Event[LONGEST_DELAY];
+
+    private final Event[] last = new Event[LONGEST_DELAY];
 
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<String, Integer> crashes = new TreeMap<>();
@@ -69,11 +95,18 @@ final class Simulation {
     private boolean calm;
     private Violation broken;
 
-    /** @param off the rule that is switched off; null for none */
-    Simulation(long seed, Mitigation off, boolean traced) {
+    /** @param off the rules that are switched off */
+    Simulation(long seed, Set<Mitigation> off, boolean traced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.slow = seed < 0;
-        this.idle = seed % 4 == 0;
+        this.scenario = Scenario.of(seed);
+        this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
+                .mapToObj(i -> "child-" + i)
+                .toList();
+        this.store = scenario == Scenario.STORE || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
+                ? new MemoryStore()
+                : null;
+        this.idle = random.nextInt(4) == 0;
         this.off = off;
         this.traced = traced;
         this.network = new SimulatedNetwork(this);
@@ -87,7 +120,7 @@ final class Simulation {
     }
 
     boolean uses(Mitigation mitigation) {
-        return off == null || (off != mitigation && off.before() != mitigation);
+        return !off.contains(mitigation);
     }
 
     List<String> trace() {
@@ -95,29 +128,47 @@ final class Simulation {
     }
 
     void run() {
-        int size = FIRST_NODES + random.nextInt(3);
+        int size = scenario.hasPoison() ? SimulatedFaults.MOST_NODES : FIRST_NODES + random.nextInt(3);
         for (int i = 0; i < size; i++) {
             grid.join(newNode());
         }
         new SimulatedClients(this).begin(FAULTS_UNTIL);
-        SimulatedFaults faults = new SimulatedFaults(this);
         faults.begin(FAULTS_UNTIL);
         runUntil(now + FAULTS_UNTIL);
         calmDown();
         faults.end();
         runUntil(now + LONGEST_MESSAGE);
+        settle(QuorumGuard.holdOf(LONGEST_LEASE).toMillis()
+                + STABLE_AFTER
+                + 3 * SWEEP); // the lease of a lost node must end first
+        long longer = Math.max(scenario.slowestRepairMillis, referee.hasSuspects(grid.only()) ? SUSPECTS_WAIT : 0);
+        if (referee.problem(grid.only()) != null) {
+            settle(longer);
+        }
+        String problem = referee.problem(grid.only());
+        referee.check(problem == null, () -> problem);
+    }
+
+    /** Runs until no member was lost for some time. */
+    private void settle(long millis) {
+        int losses;
+        do {
+            awaitQuiet();
+            losses = referee.losses();
+            runUntil(now + millis);
+        } while (referee.losses() > losses);
+    }
+
+    private void awaitQuiet() {
         long patience = now + PATIENCE;
         while (!quiet() && now < patience) {
             runUntil(now + 100);
         }
         referee.check(quiet(), () -> "the members never came to rest");
-        // the children of a lost node start elsewhere only when its lease has ended
-        runUntil(now + QuorumGuard.holdOf(LONGEST_LEASE).toMillis() + STABLE_AFTER + 3 * SWEEP);
-        referee.checkConverged(grid.only());
     }
 
     private boolean quiet() {
-        return grid.quiet() && grid.only().members().stream().allMatch(SimulatedNode::isReady);
+        return grid.quiet() && grid.only().members().stream().allMatch(member -> member.isReady() || member.foreign());
     }
 
     void runUntil(long end) {
@@ -131,16 +182,14 @@ final class Simulation {
     }
 
     private void runThisMillisecond() {
-        int at = (int) elapsed();
-        Deque<Runnable> actions = at < events.size() ? events.get(at) : null;
-        while (actions != null && !actions.isEmpty()) {
-            actions.remove().run();
+        int at = (int) (now % LONGEST_DELAY);
+        while (first[at] != null) {
+            Event event = first[at];
+            first[at] = event.next;
+            event.action.run();
             if (broken != null) {
                 throw broken;
             }
-        }
-        if (actions != null) {
-            events.set(at, null);
         }
     }
 
@@ -158,8 +207,11 @@ final class Simulation {
         return between(-3_600_000, 3_600_000);
     }
 
+    /** The processes with a supervisor, also those that have ended. */
     List<SimulatedNode> nodes() {
-        return nodes;
+        List<SimulatedNode> own = new ArrayList<>(nodes);
+        own.removeIf(SimulatedNode::foreign);
+        return own;
     }
 
     /** Returns the running node with this member id, or null. */
@@ -174,9 +226,17 @@ final class Simulation {
 
     /** Ends a process together with its children. */
     void end(SimulatedNode node, long noticed) {
+        endMember(node, noticed);
         node.end();
         referee.gone(node);
-        grid.gone(node, noticed);
+    }
+
+    /** Ends only the Hazelcast member of a process. */
+    void endMember(SimulatedNode node, long noticed) {
+        if (!node.over()) {
+            node.endMember();
+            grid.gone(node, noticed);
+        }
     }
 
     // ---- time and chance
@@ -194,16 +254,15 @@ final class Simulation {
     }
 
     void after(long delay, Runnable action) {
-        int at = (int) (elapsed() + delay);
-        while (events.size() <= at) {
-            events.add(null);
+        long step = Math.min(delay, LONGEST_DELAY - 1);
+        Event event = new Event(step == delay ? action : () -> after(delay - step, action));
+        int at = (int) ((now + step) % LONGEST_DELAY);
+        if (first[at] == null) {
+            first[at] = event;
+        } else {
+            last[at].next = event;
         }
-        Deque<Runnable> actions = events.get(at);
-        if (actions == null) {
-            actions = new ArrayDeque<>(4);
-            events.set(at, actions);
-        }
-        actions.add(action);
+        last[at] = event;
     }
 
     long between(long low, long high) {
@@ -227,6 +286,10 @@ final class Simulation {
     /** Decides whether a child crashes: three times at most, so that none waits for its restart at the end. */
     boolean crashes(String name, int percent) {
         return !calm && chance(percent) && crashes.merge(name, 1, Integer::sum) <= 3;
+    }
+
+    boolean hasCrashed(String name) {
+        return crashes.containsKey(name);
     }
 
     /** Decides whether a temporary child has finished its work. */

@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,12 +29,11 @@ import org.slf4j.LoggerFactory;
 /** Shows that clusters with random faults keep the promises of the library. docs/simulation.md lists the options. */
 class SimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 100);
-    private static final int SLOW_SEEDS = SEEDS / 5;
+    private static final int SEEDS = Integer.getInteger("simulation.seeds", 120);
+    private static final int SLOW_SEEDS = SEEDS / 6;
     private static final @Nullable Long ONE_SEED = Long.getLong("simulation.seed");
     private static final Path PAGE = Path.of("../docs/simulation.md");
-    private static final int ENOUGH = 30_000;
-    private static final int SEARCHED_AT_ONCE = 64;
+    private static final int ENOUGH = 500_000;
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor.internal");
 
@@ -49,16 +51,12 @@ class SimulationTest {
     @Test
     void runsEachNameOnceAndWhereItBelongs() {
         if (ONE_SEED != null) {
-            assertThat(failureOf(ONE_SEED, null)).isNull();
+            assertThat(failureOf(ONE_SEED, Set.of())).isNull();
             return;
         }
         LongAdder starts = new LongAdder();
-        List<Long> broken = LongStream.range(-SLOW_SEEDS, SEEDS)
-                .parallel()
-                .filter(seed -> isBroken(seed, null, starts))
-                .boxed()
-                .toList();
-        assertThat(broken.isEmpty() ? null : failureOf(broken.get(0), null))
+        List<Long> broken = search(-SLOW_SEEDS, SEEDS - SLOW_SEEDS, 10, seed -> isBroken(seed, Set.of(), starts));
+        assertThat(broken.isEmpty() ? null : failureOf(broken.get(0), Set.of()))
                 .as("seeds that break: %s", broken)
                 .isNull();
         System.out.println(
@@ -68,54 +66,60 @@ class SimulationTest {
 
     @Test
     void sameSeedGivesSameTrace() {
-        Simulation first = new Simulation(7, null, true);
-        Simulation second = new Simulation(7, null, true);
+        Simulation first = new Simulation(7, Set.of(), true);
+        Simulation second = new Simulation(7, Set.of(), true);
         first.run();
         second.run();
 
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
     }
 
-    /** Tries the seed of the page first. A change of the library can make it pass; another one is then searched. */
+    /** Tries the seed of the page first. A change of the library can make it pass; a similar one is then searched. */
     @Tag("slow")
     @Tag("mitigations")
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {
-                "MEMBERS_ONLY",
-                "MERGED_START",
-                "SAME_INCARNATION",
-                "ONCE_ON_A_NODE",
-                "REMOVE_WHEN_GONE",
-                "LAPSE",
-                "BEFORE_IT_CAME",
-                "LAST_QUORUM",
-                "STILL_TOGETHER",
-                "STOP_AT_MERGING",
-                "PROMISE"
-            })
+            names = {"MERGED_START", "REMOVE_WHEN_GONE"})
     void findsFailureWithoutMitigation(Mitigation mitigation) throws IOException {
         long listed = listedSeed(mitigation);
-        OptionalLong found = isBrokenWithout(mitigation, listed) ? OptionalLong.of(listed) : OptionalLong.empty();
-        // in short ranges, because a parallel stream finishes the ranges that it has begun
-        for (long from = 0; found.isEmpty() && from < ENOUGH; from += SEARCHED_AT_ONCE) {
-            found = LongStream.range(from, from + SEARCHED_AT_ONCE)
-                    .parallel()
-                    .filter(seed -> isBrokenWithout(mitigation, seed))
-                    .findFirst();
-        }
+        long from = listed < 0 ? -ENOUGH : 0;
+        List<Long> found = isBrokenWithout(mitigation, listed)
+                ? List.of(listed)
+                : search(
+                        from,
+                        from + ENOUGH,
+                        1,
+                        seed -> Scenario.of(seed) == Scenario.of(listed) && isBrokenWithout(mitigation, seed));
 
         assertThat(found)
                 .as("a seed that breaks without: " + mitigation.meaning())
-                .isPresent();
-        String failure = failureOf(found.getAsLong(), mitigation);
+                .isNotEmpty();
+        String failure = failureOf(found.get(0), mitigation.withTwins());
         System.out.println("SIMULATION without " + mitigation + ": "
                 + Objects.requireNonNull(failure).lines().findFirst().orElseThrow());
     }
 
+    /** Tests seeds in their order, on all processors, until enough of them match. */
+    private static List<Long> search(long from, long to, int enough, LongPredicate matches) {
+        AtomicLong next = new AtomicLong(from);
+        Set<Long> found = new ConcurrentSkipListSet<>();
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .parallel()
+                .forEach(worker -> {
+                    for (long seed = next.getAndIncrement();
+                            seed < to && found.size() < enough;
+                            seed = next.getAndIncrement()) {
+                        if (matches.test(seed)) {
+                            found.add(seed);
+                        }
+                    }
+                });
+        return List.copyOf(found);
+    }
+
     private static long listedSeed(Mitigation mitigation) throws IOException {
-        Matcher row = Pattern.compile(Pattern.quote("| " + mitigation.meaning() + " | ") + "(\\d+)")
+        Matcher row = Pattern.compile(Pattern.quote("| " + mitigation.meaning() + " | ") + "(-?\\d+)")
                 .matcher(Files.readString(PAGE));
         assertThat(row.find())
                 .as("%s has a row for: %s", PAGE, mitigation.meaning())
@@ -123,14 +127,13 @@ class SimulationTest {
         return Long.parseLong(row.group(1));
     }
 
-    /** Whether the seed fails without this rule, but not when only {@link Mitigation#before} is switched off. */
+    /** Whether the seed fails without this rule, but not when only the other rule against this failure is off. */
     private static boolean isBrokenWithout(Mitigation mitigation, long seed) {
-        Mitigation before = mitigation.before();
-        return isBroken(seed, mitigation, new LongAdder())
-                && (before == null || !isBroken(seed, before, new LongAdder()));
+        return isBroken(seed, mitigation.withTwins(), new LongAdder())
+                && !isBroken(seed, mitigation.twins(), new LongAdder());
     }
 
-    private static boolean isBroken(long seed, @Nullable Mitigation off, LongAdder starts) {
+    private static boolean isBroken(long seed, Set<Mitigation> off, LongAdder starts) {
         Simulation simulation = new Simulation(seed, off, false);
         try {
             simulation.run();
@@ -142,7 +145,7 @@ class SimulationTest {
     }
 
     /** Returns the broken promise and the last steps before it; null when all promises were kept. */
-    private static @Nullable String failureOf(long seed, @Nullable Mitigation off) {
+    private static @Nullable String failureOf(long seed, Set<Mitigation> off) {
         Simulation simulation = new Simulation(seed, off, true);
         try {
             simulation.run();

@@ -2,6 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A child host whose rules can be switched off. */
 final class WeakHost extends ChildHost {
@@ -21,5 +24,19 @@ final class WeakHost extends ChildHost {
     @Override
     public boolean hasNothingOf(String name) {
         return super.hasNothingOf(name) || !simulation.uses(Mitigation.REMOVE_WHEN_GONE);
+    }
+
+    @Override
+    public void refuseNew() {
+        if (simulation.uses(Mitigation.REFUSES_NEW)) {
+            super.refuseNew();
+        }
+    }
+
+    @Override
+    public void confirmsChangesBy(Supplier<CompletableFuture<@Nullable Void>> confirmation) {
+        if (simulation.uses(Mitigation.CONFIRMATION)) {
+            super.confirmsChangesBy(confirmation);
+        }
     }
 }

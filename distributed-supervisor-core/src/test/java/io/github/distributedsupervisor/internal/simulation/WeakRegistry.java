@@ -10,25 +10,40 @@ import org.jspecify.annotations.Nullable;
 /** A registry that can change records without comparing their revisions, or although the host is a member. */
 final class WeakRegistry extends Registry {
 
+    private final SimulatedNode node;
     private final Simulation simulation;
 
     WeakRegistry(SimulatedNode node, SimulatedThreads threads, Simulation simulation) {
         super(
-                new Place(node.hazelcast().instance(), "simulation", 2, null, threads.store(), node.time()),
+                new Place(
+                        node.hazelcast().instance(),
+                        simulation.store == null ? "plain" : "stored",
+                        2,
+                        simulation.store,
+                        node.storeCalls(),
+                        node.time()),
                 threads.control(),
                 threads.scheduler(),
                 node::over);
+        this.node = node;
         this.simulation = simulation;
     }
 
     @Override
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        simulation.faults.writes(node, update);
         Condition used =
                 simulation.uses(Mitigation.HOST_ALIVE) ? condition : new Condition(condition.present(), Set.of());
         return simulation.uses(Mitigation.COMPARE_AND_SET)
                 ? super.compareAndSet(expected, update, used)
                 : readUntilAnswered(update.name())
                         .thenComposeAsync(found -> super.compareAndSet(found, update, used), Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
+        simulation.faults.writes(node, created);
+        return super.create(previous, created, condition);
     }
 }

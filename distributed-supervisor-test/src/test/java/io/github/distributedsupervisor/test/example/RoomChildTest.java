@@ -77,7 +77,11 @@ class RoomChildTest {
     @Test
     void isTerminated(ChildProbe<RoomChild> room) {
         room.start(1);
+        room.as(Room.class).say("");
+
         room.terminate();
+
+        assertThat(room.restarts()).isOne();
 
         assertThat(room.stopReason()).contains(StopReason.TERMINATED);
         assertThatThrownBy(() -> room.as(Room.class).join("ann")).hasMessageContaining("no child");
