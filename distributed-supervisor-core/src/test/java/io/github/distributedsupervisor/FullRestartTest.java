@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a store, children survive a restart of all nodes. */
+@Tag("slow")
 class FullRestartTest {
 
     private final MemoryStore store = new MemoryStore();

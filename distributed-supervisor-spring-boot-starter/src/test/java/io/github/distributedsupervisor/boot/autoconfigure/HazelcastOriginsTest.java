@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.Banner;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.Environment;
 
 /** Each child runs once after one node leaves and another dies, no matter how Hazelcast is configured. */
+@Tag("slow")
 class HazelcastOriginsTest {
 
     private static final int CHILDREN = 20;

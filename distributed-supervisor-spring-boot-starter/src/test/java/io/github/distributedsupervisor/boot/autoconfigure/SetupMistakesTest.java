@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import org.springframework.context.annotation.Scope;
 
 /** The log explains mistakes in the setup and how to correct them, without a stack trace. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class SetupMistakesTest {
 
     private final String cluster = "--distributed-supervisor.cluster.name=" + UUID.randomUUID();
