@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal;
 
+import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
@@ -26,7 +28,8 @@ public final class Drain {
     private static final long LINGER_MILLIS = 150;
     private static final long ANNOUNCE_MILLIS = 1_000;
 
-    private final NodeContext context;
+    private final HazelcastInstance hazelcast;
+    private final NodeDirectory directory;
     private final ChildHost host;
     private final UnsavedStates unsaved;
     private final Threads threads;
@@ -37,7 +40,8 @@ public final class Drain {
     private volatile boolean refused;
 
     Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
-        this.context = context;
+        this.hazelcast = context.hazelcast();
+        this.directory = context.directory();
         this.host = host;
         this.unsaved = unsaved;
         this.threads = context.threads();
@@ -58,7 +62,8 @@ public final class Drain {
 
     /**
      * Like {@link #run}, but this node keeps its partitions, still counts for the quorum of the others, and can
-     * {@linkplain #takeAgain take children again}. It does so before any child has left when no other node is ready, for
+     * {@linkplain #takeAgain take children again}. It does so before any child has left when no other node is ready,
+     * for
      * example because all nodes were drained at the same time.
      */
     public CompletableFuture<Boolean> rest(Duration timeout) {
@@ -66,7 +71,7 @@ public final class Drain {
         return begin(timeout)
                 .thenComposeAsync(
                         known -> {
-                            if (context.directory().view().readyNodes().isEmpty()) {
+                            if (directory.view().readyNodes().isEmpty()) {
                                 LOG.warn("this node keeps its children, because no other node can take them now");
                                 return takeAgain().thenApplyAsync(ready -> false, thread);
                             }
@@ -121,13 +126,12 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> announce(NodeState state) {
-        return threads.within(
-                        ANNOUNCE_MILLIS, context.directory().become(state)) // after that, the next exchange tells them
+        return threads.within(ANNOUNCE_MILLIS, directory.become(state)) // after that, the next exchange tells them
                 .whenCompleteAsync((known, failure) -> wake.run(), thread);
     }
 
     private CompletableFuture<Boolean> giveUpPartitions(boolean wanted, long deadline) {
-        if (!wanted || context.directory().view().readyNodes().isEmpty()) {
+        if (!wanted || directory.view().readyNodes().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
         // at most half of the time, so that the children can still leave if the partitions do not
@@ -137,8 +141,7 @@ public final class Drain {
 
     /** Waits until the partitions have left. Does not wait when no other node can take them. */
     private CompletableFuture<Boolean> awaitPartitionsGone(CompletableFuture<?> demotion, long end) {
-        boolean over =
-                demotion.isDone() || context.directory().view().readyNodes().isEmpty();
+        boolean over = demotion.isDone() || directory.view().readyNodes().isEmpty();
         if (!over && time.millis() < end) {
             return after(STEP_MILLIS).thenComposeAsync(done -> awaitPartitionsGone(demotion, end), thread);
         }
@@ -151,12 +154,12 @@ public final class Drain {
     /** Gives up the partitions of the Hazelcast member. Does this only once, because all its supervisors share them. */
     private CompletableFuture<?> demotion() {
         CompletableFuture<Void> made = new CompletableFuture<>();
-        if (context.hazelcast().getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
+        if (hazelcast.getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
             return underWay;
         }
         blocking.execute(() -> {
             try {
-                context.hazelcast().getCluster().demoteLocalDataMember();
+                hazelcast.getCluster().demoteLocalDataMember();
             } catch (RuntimeException e) {
                 LOG.info("this member keeps its partitions until it shuts down: {}", e.getMessage());
             }
@@ -176,7 +179,7 @@ public final class Drain {
         if (time.millis() >= deadline || host.onlyAbandonedLeft()) {
             return CompletableFuture.completedFuture(false);
         }
-        if (context.directory().view().readyNodes().isEmpty()) {
+        if (directory.view().readyNodes().isEmpty()) {
             threads.control().execute(() -> host.all().forEach(host.stops::stopForShutdown));
         }
         return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(deadline), thread);

@@ -55,7 +55,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest of the cluster: it keeps the record, claims the child, and sends messages.
+ * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest
+ * of the cluster: it keeps the record, claims the child, and sends messages.
  */
 final class ProbedLife implements Records, InstanceMaker {
 

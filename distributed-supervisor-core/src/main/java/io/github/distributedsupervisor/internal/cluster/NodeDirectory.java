@@ -173,7 +173,8 @@ public class NodeDirectory {
     }
 
     /**
-     * Completes when all have answered or cannot be reached. Does not wait for nodes that take no part, because a member
+     * Completes when all have answered or cannot be reached. Does not wait for nodes that take no part, because a
+     * member
      * that shuts down may answer late.
      */
     private CompletableFuture<@Nullable Void> tell(

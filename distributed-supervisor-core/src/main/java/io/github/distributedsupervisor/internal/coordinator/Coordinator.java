@@ -30,7 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, wakes and terminates children by changing their records. These requests go to the coordinator of the name. For a moment, two nodes may both
+ * Starts, wakes and terminates children by changing their records. These requests go to the coordinator of the name.
+ * For a moment, two nodes may both
  * consider themselves the coordinator of a name. This is harmless, because each change is a compare-and-set. Control
  * thread only.
  */
@@ -53,7 +54,8 @@ public final class Coordinator {
     private final Map<String, List<Consumer<@Nullable NodeReply>>> creations = new HashMap<>();
 
     /**
-     * The answers to start requests that the record of their child does not tell any more. These requests may arrive once
+     * The answers to start requests that the record of their child does not tell any more. These requests may arrive
+     * once
      * more, and must not start another child then.
      */
     private final Map<UUID, NodeReply> answers = new LinkedHashMap<>() {

@@ -62,7 +62,8 @@ public final class OperatorRequests {
     }
 
     /**
-     * Whether its node is gone and no other can run the child now, for example because it requires that node. False until a quorum agrees, because the child may still run on the other side of a split.
+     * Whether its node is gone and no other can run the child now, for example because it requires that node. False
+     * until a quorum agrees, because the child may still run on the other side of a split.
      */
     private boolean waitsForAnotherNode(ChildRecord record, String node) {
         Set<String> members = directory.members();

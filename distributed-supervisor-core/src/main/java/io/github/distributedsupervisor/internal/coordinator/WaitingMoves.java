@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The children that wait for their move to a better node. When one child has arrived, this class finds the next move. It
+ * The children that wait for their move to a better node. When one child has arrived, this class finds the next move.
+ * It
  * reads single records for that, because a pass reads all of them. Control thread only.
  */
 final class WaitingMoves {
@@ -49,7 +50,8 @@ final class WaitingMoves {
     }
 
     /**
-     * Continues with the next move when a child that was handed off runs again. Continues with null when no child waits,
+     * Continues with the next move when a child that was handed off runs again. Continues with null when no child
+     * waits,
      * or when this takes more than half a second. Then the next pass decides.
      */
     void after(String moved, Consumer<Action.@Nullable RequestRelease> then) {

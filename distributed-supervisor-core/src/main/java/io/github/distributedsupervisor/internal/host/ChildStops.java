@@ -235,7 +235,8 @@ public final class ChildStops {
      * Seals the mailbox, stops the child after its current message, and tells the listeners.
      *
      * @param target where senders should look for the child first
-     * @param stays runs instead of {@code then} when the child is still busy after the hand-off timeout, and continues; null when it must stop
+     * @param stays runs instead of {@code then} when the child is still busy after the hand-off timeout, and continues;
+     *     null when it must stop
      */
     private void stop(
             HostedChild child,

@@ -203,7 +203,8 @@ public record ChildRecord(
     /**
      * Records a crash. The next instance already gets a new incarnation, so that the crashed one can be fenced off.
      *
-     * @param quorum whether children run only with a quorum. Then the incarnation does not follow the clock, because a host that is cut off must not overtake the node that has claimed the child
+     * @param quorum whether children run only with a quorum. Then the incarnation does not follow the clock, because a
+     *     host that is cut off must not overtake the node that has claimed the child
      */
     public ChildRecord restarting(RestartHistory newHistory, boolean quorum, long now) {
         PoisonSuspicion suspicion =

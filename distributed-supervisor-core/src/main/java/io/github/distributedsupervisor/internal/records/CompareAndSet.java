@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       because the sides of a split cluster count revisions independently.
  *   <li>A repeated call recognizes its own change by the change id.
  *   <li>Backups do not repeat the comparison; they get the new value through {@link Replace}.
- *   <li>The caller can name members that the owner of the record must see, and members that it must not see. So a change
+ *   <li>The caller can name members that the owner of the record must see, and members that it must not see. So a
+ *       change
  *       is not applied if it arrives after a member has left, or if its sender did not know of a new member yet.
  * </ul>
  */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *       its side as the smaller one.
  *   <li>A child that was removed on one side stays removed. There is one exception: a failed start on one side does not
  *       remove a child that has run on the other, because a caller may already use it.
- *   <li>If the sides have run different instances, the winner has the highest incarnation, so that no earlier instance can look newer.
+ *   <li>If the sides have run different instances, the winner gets the highest incarnation, so that no earlier instance
+ *       can look newer.
  * </ul>
  */
 final class RecordMerge {

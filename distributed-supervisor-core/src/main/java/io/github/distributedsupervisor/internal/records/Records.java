@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.internal.records;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Saves the records of the children of one node. The test kit keeps them in memory instead of in a {@link Registry}. */
+/**
+ * Saves the records of the children of one node. The test kit keeps them in memory instead of in a {@link Registry}.
+ */
 public interface Records {
 
     /**
@@ -14,7 +16,8 @@ public interface Records {
     CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update);
 
     /**
-     * Saves a record only in the store. Used when the last node shuts down, because the grid is then lost. Fails when the store does not save the record, or when there is no store.
+     * Saves a record only in the store. Used when the last node shuts down, because the grid is then lost. Fails when
+     * the store does not save the record, or when there is no store.
      */
     CompletableFuture<Boolean> saveLast(ChildRecord last);
 }

@@ -50,7 +50,8 @@ public class Registry implements Records {
             Time time) {}
 
     /**
-     * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is the
+     * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is
+     * the
      * member that has the partition of the record.
      *
      * @param present the ids of members that it must see
@@ -109,7 +110,9 @@ public class Registry implements Records {
     }
 
     /**
-     * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the record to find out whether the change was applied. The future completes when the grid has the record. With a store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
+     * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the
+     * record to find out whether the change was applied. The future completes when the grid has the record. With a
+     * store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
      */
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
@@ -226,7 +229,8 @@ public class Registry implements Records {
     }
 
     /**
-     * Saves the last state of a child in the store only, unless the store has a later change of its record. Does nothing
+     * Saves the last state of a child in the store only, unless the store has a later change of its record. Does
+     * nothing
      * without a store.
      */
     public void saveState(ChildRecord record, byte[] state, long now) {

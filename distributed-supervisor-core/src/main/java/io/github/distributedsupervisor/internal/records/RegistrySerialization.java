@@ -14,7 +14,7 @@ public final class RegistrySerialization {
     static final int COMPARE_AND_SET = 2;
     static final int REPLACE = 3;
     static final int OUTCOME = 4;
-    // 5 was used before
+    // 5 is no longer used
     static final int CLAIM_NODE_EVENT = 6;
     static final int SUSPECTS_ONLY = 7;
     static final int MERGE_POLICY = 8;
@@ -47,7 +47,6 @@ public final class RegistrySerialization {
             case COMPARE_AND_SET -> new CompareAndSet();
             case REPLACE -> new Replace();
             case OUTCOME -> new Outcome();
-
             case CLAIM_NODE_EVENT -> new ClaimNodeEvent();
             case SUSPECTS_ONLY -> new PoisonSuspectsFilter();
             case MERGE_POLICY -> new RecordMergePolicy();

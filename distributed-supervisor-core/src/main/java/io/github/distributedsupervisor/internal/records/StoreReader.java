@@ -92,7 +92,7 @@ final class StoreReader {
         return await(result);
     }
 
-    /** Waits for an answer. The calls have shorter time limits, but these end with the supervisor. */
+    /** Waits for an answer. The calls have shorter time limits, but their timers stop when the supervisor closes. */
     private <T> T await(CompletableFuture<T> answer) {
         try {
             return answer.get(2 * NAMES_MILLIS, TimeUnit.MILLISECONDS);
