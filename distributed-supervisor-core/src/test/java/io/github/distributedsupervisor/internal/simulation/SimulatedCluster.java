@@ -272,7 +272,7 @@ final class SimulatedCluster {
                 if (lost) {
                     promoted = data.get(simulation.random.nextInt(data.size()));
                     promoted.store().clear(partitionIs(partition));
-                    if (data.size() > 1) {
+                    if (data.size() > 1 || owners[partition].over()) { // a single node that is cut off runs no children
                         simulation.referee.hasLost(partition);
                     }
                 }
