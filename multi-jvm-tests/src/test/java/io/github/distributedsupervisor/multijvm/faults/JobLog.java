@@ -33,11 +33,14 @@ final class JobLog {
     }
 
     private void write(String what, String job, long due, long time) {
-        String line = what + " " + job + " " + due + " " + time + "\n";
         try {
-            file.write(line.getBytes(StandardCharsets.US_ASCII));
+            file.write(line(what, job, due, time).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static String line(String what, String job, long due, long time) {
+        return what + " " + job + " " + due + " " + time + "\n";
     }
 }

@@ -6,13 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,7 +27,7 @@ final class JobRuns {
 
     private final Map<String, NavigableMap<Long, List<Run>>> jobs = new TreeMap<>();
 
-    /** When the runs ended, by job and due time, in the time of the cluster. */
+    /** When the runs ended, by job and due time, in the time of the cluster. A repeated run has its last end. */
     private final Map<String, Map<Long, Long>> reported = new HashMap<>();
 
     private final List<Fault> faults;
@@ -47,13 +45,14 @@ final class JobRuns {
      * @param repeated runs that were repeated because a fault had cut them off
      * @param twice runs that were repeated without such a reason
      * @param late due times without a run, for which a late run made up
-     * @param skipped other due times without a run
+     * @param skipped the other due times without a run, each with the run before it
      * @param overlaps runs that began before the previous run of the job had ended
      * @param longestGap the longest time without a run of a job that is due every second
      */
-    record Counts(int runs, int repeated, int twice, int late, int skipped, int overlaps, Duration longestGap) {
+    record Counts(
+            int runs, int repeated, int twice, int late, List<String> skipped, int overlaps, Duration longestGap) {
 
-        static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0, Duration.ZERO);
+        static final Counts NONE = new Counts(0, 0, 0, 0, List.of(), 0, Duration.ZERO);
 
         Counts plus(Counts other) {
             return new Counts(
@@ -61,7 +60,7 @@ final class JobRuns {
                     repeated + other.repeated,
                     twice + other.twice,
                     late + other.late,
-                    skipped + other.skipped,
+                    Stream.concat(skipped.stream(), other.skipped.stream()).toList(),
                     overlaps + other.overlaps,
                     longestGap.compareTo(other.longestGap) > 0 ? longestGap : other.longestGap);
         }
@@ -69,7 +68,7 @@ final class JobRuns {
         @Override
         public String toString() {
             return "runs=" + runs + " repeated=" + repeated + " twice=" + twice + " late=" + late + " skipped="
-                    + skipped + " overlaps=" + overlaps + " longest_gap_ms=" + longestGap.toMillis();
+                    + skipped.size() + " overlaps=" + overlaps + " longest_gap_ms=" + longestGap.toMillis();
         }
     }
 
@@ -99,7 +98,7 @@ final class JobRuns {
             switch (words[0]) {
                 case JobLog.BEGIN -> begun.put(job + " " + due, time);
                 case JobLog.END -> add(job, due, new Run(process, begun.remove(job + " " + due), time));
-                default -> reported.computeIfAbsent(job, key -> new HashMap<>()).put(due, time);
+                default -> reported.computeIfAbsent(job, key -> new HashMap<>()).merge(due, time, Math::max);
             }
         }
         begun.forEach(
@@ -143,23 +142,25 @@ final class JobRuns {
             overlaps += !isCutOff(last) && last.end() != null && last.end() > next ? 1 : 0;
             gap = period != null && period <= 1_000 ? Math.max(gap, next - last.begin()) : 0;
         }
-        List<Boolean> missing = period == null ? List.of() : missing(job, byDue.navigableKeySet(), period);
-        int late = Collections.frequency(missing, true);
-        return new Counts(
-                inOrder.size(), repeated, twice, late, missing.size() - late, overlaps, Duration.ofNanos(gap));
+        Counts counts = new Counts(inOrder.size(), repeated, twice, 0, List.of(), overlaps, Duration.ofNanos(gap));
+        return period == null ? counts : counts.plus(missing(job, byDue, period));
     }
 
-    /** Tells for each due time without a run whether a late run made up for it. */
-    private List<Boolean> missing(String job, Set<Long> times, long period) {
-        List<Boolean> missing = new ArrayList<>();
-        Long before = null;
-        for (long due : times) {
-            for (long time = before == null ? due : before + period; time < due; time += period) {
-                missing.add(isMadeUpFor(job, before, time));
+    /** Counts the due times without a run. A run that ended after such a time has made up for it. */
+    private Counts missing(String job, NavigableMap<Long, List<Run>> byDue, long period) {
+        int late = 0;
+        List<String> skipped = new ArrayList<>();
+        for (long before : byDue.headMap(byDue.lastKey()).keySet()) {
+            Long end = reported.getOrDefault(job, Map.of()).get(before);
+            for (long time = before + period; time < byDue.higherKey(before); time += period) {
+                if (end != null && end >= time) {
+                    late++;
+                } else {
+                    skipped.add(job + " at " + time + ", after " + byDue.get(before) + " that ended at " + end);
+                }
             }
-            before = due;
         }
-        return missing;
+        return new Counts(0, 0, 0, late, skipped, 0, Duration.ZERO);
     }
 
     private boolean isCutOff(Run run) {
@@ -167,11 +168,5 @@ final class JobRuns {
         return faults.stream()
                 .anyMatch(fault ->
                         fault.process().equals(run.process()) && fault.from() < end && fault.to() > run.begin());
-    }
-
-    /** True if the run before ended only after the missing one was due, because then a late run follows. */
-    private boolean isMadeUpFor(String job, long before, long missing) {
-        Long end = reported.getOrDefault(job, Map.of()).get(before);
-        return end != null && end >= missing;
     }
 }

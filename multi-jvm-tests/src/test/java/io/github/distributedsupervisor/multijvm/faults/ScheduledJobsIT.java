@@ -134,7 +134,7 @@ class ScheduledJobsIT {
         System.out.println(verdict);
         Files.writeString(FaultCluster.ROOT.resolve(NAME + ".txt"), verdict);
         assertThat(once.twice()).isZero();
-        assertThat(once.skipped()).isZero();
+        assertThat(once.skipped()).isEmpty();
         assertThat(once.overlaps()).isZero();
     }
 }
