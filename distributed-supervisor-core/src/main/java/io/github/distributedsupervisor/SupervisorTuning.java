@@ -18,6 +18,8 @@ import java.util.Set;
  */
 abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
 
+    private static final int FAILOVER_SLICE = 1_024;
+
     /** How long a call waits for its answer when it has no timeout of its own. */
     public static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(5);
     /** How long a caller waits until a child is started or terminated. */
@@ -112,6 +114,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
                 quorum,
                 lease,
                 historySize,
+                FAILOVER_SLICE,
                 eventsSuppressed);
     }
 
@@ -162,8 +165,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
 
     /**
      * Sets how often the supervisor compares records, members and local children to repair differences. It also
-     * compares them when a node joins or leaves. While the nodes stay the same, only every 15th comparison reads all
-     * records. The others read those that have changed.
+     * compares them when a node joins or leaves. While the nodes stay the same, at most every 15th comparison reads all
+     * records. The others read only the changed ones.
      *
      * @param interval positive
      * @return this

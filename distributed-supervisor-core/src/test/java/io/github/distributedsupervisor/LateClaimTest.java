@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,11 @@ class LateClaimTest {
     private final HazelcastInstance other = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final HazelcastInstance lost = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final Registry registry = new Registry(
-            new Registry.Place(claimant, "late", 2, null, threads, Time.SYSTEM), threads, threads, () -> false);
+            new Registry.Place(
+                    claimant, new MapOperations(Runnable::run, () -> false), "late", 2, null, threads, Time.SYSTEM),
+            threads,
+            threads,
+            () -> false);
 
     @AfterEach
     void stop() {

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -102,7 +103,14 @@ class RepeatedRequestsTest {
         String name = TestCluster.nameWhere("failed-", supervisor::isMine);
         StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
         Registry registry = new Registry(
-                new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 1, STORE, Runnable::run, Time.SYSTEM),
+                new Registry.Place(
+                        cluster.nodes.get(0).hazelcast(),
+                        new MapOperations(Runnable::run, () -> false),
+                        "default",
+                        1,
+                        STORE,
+                        Runnable::run,
+                        Time.SYSTEM),
                 Runnable::run,
                 new ScheduledThreadPoolExecutor(0),
                 () -> false);

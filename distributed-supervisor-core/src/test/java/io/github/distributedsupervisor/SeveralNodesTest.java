@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -201,7 +202,14 @@ class SeveralNodesTest {
             String name = TestCluster.nameWhere("claimed-", cluster.first()::isMine);
             cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
             Registry registry = new Registry(
-                    new Registry.Place(cluster.nodes.get(0).hazelcast(), "default", 2, null, threads, Time.SYSTEM),
+                    new Registry.Place(
+                            cluster.nodes.get(0).hazelcast(),
+                            new MapOperations(Runnable::run, () -> false),
+                            "default",
+                            2,
+                            null,
+                            threads,
+                            Time.SYSTEM),
                     threads,
                     threads,
                     () -> false);

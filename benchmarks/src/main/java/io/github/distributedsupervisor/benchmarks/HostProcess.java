@@ -1,6 +1,9 @@
 package io.github.distributedsupervisor.benchmarks;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The other processes of a benchmark, which run the same program. */
 final class HostProcess {
@@ -10,16 +13,20 @@ final class HostProcess {
     private HostProcess() {}
 
     static Process start(Class<?> benchmark) throws IOException {
-        return new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx" + Runtime.getRuntime().maxMemory(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        benchmark.getName(),
-                        HOST)
+        return java(System.getProperty("java.class.path"), benchmark, HOST)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
+    }
+
+    /** A process with the options of this JVM. */
+    static ProcessBuilder java(String classPath, Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
     }
 
     /** Whether these are the arguments of such a process. */

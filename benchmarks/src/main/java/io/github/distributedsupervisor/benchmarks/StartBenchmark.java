@@ -72,7 +72,6 @@ public final class StartBenchmark {
         } finally {
             others.forEach(Process::destroyForcibly);
             hazelcast.getLifecycleService().terminate();
-            System.exit(0);
         }
     }
 

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts many children, but only a limited number at a time. When one has started or failed, the next one begins. */
@@ -19,10 +22,17 @@ final class BulkStart {
 
     static final int UNDER_WAY = 256;
 
+    /** So many children are sorted at a time. With more, all starts that are under way would be on one node. */
+    private static final int SORTED = 16_384;
+
     private final List<ChildSpec> specs;
     private final Function<ChildSpec, CompletableFuture<ChildRef>> start;
     private final Executor executor;
     private final StartResult[] results;
+
+    /** The indexes of the specs, in the order of their starts. */
+    private final int[] order;
+
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger wanted = new AtomicInteger();
     private final AtomicInteger underWay = new AtomicInteger();
@@ -32,14 +42,31 @@ final class BulkStart {
 
     /**
      * @param specs the children; each spec must have a name
+     * @param partitionOf the partition of a name. The children of a partition start together, because their records are
+     *     then written together
      * @param executor handles the result of each start
      */
-    BulkStart(List<ChildSpec> specs, Function<ChildSpec, CompletableFuture<ChildRef>> start, Executor executor) {
+    BulkStart(
+            List<ChildSpec> specs,
+            ToIntFunction<String> partitionOf,
+            Function<ChildSpec, CompletableFuture<ChildRef>> start,
+            Executor executor) {
         this.specs = specs;
         this.start = start;
         this.executor = executor;
         this.results = new StartResult[specs.size()];
         this.left = new AtomicInteger(specs.size());
+        // reversed bits, because partitions with neighbouring numbers often have the same owner
+        int[] partitions = specs.stream()
+                .mapToInt(spec ->
+                        Integer.reverse(partitionOf.applyAsInt(spec.name().orElseThrow())))
+                .toArray();
+        this.order = IntStream.range(0, specs.size())
+                .boxed()
+                .sorted(Comparator.<Integer>comparingInt(index -> index / SORTED)
+                        .thenComparingInt(index -> partitions[index]))
+                .mapToInt(Integer::intValue)
+                .toArray();
     }
 
     /** Begins the starts. Completes when all children have started or failed. Can be called only once. */
@@ -63,9 +90,10 @@ final class BulkStart {
         }
         do {
             Integer postponed = again.poll();
-            int index = postponed != null ? postponed : next.getAndIncrement();
-            if (index < specs.size()) {
-                start(index);
+            if (postponed != null) {
+                start(postponed);
+            } else if (next.get() < order.length) {
+                start(order[next.getAndIncrement()]);
             }
         } while (wanted.decrementAndGet() > 0);
     }

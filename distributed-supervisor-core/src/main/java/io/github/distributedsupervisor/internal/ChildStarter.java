@@ -72,7 +72,7 @@ final class ChildStarter {
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
-        return new BulkStart(named, spec -> start(spec, Runnable::run), completer).run();
+        return new BulkStart(named, coordinators::partitionOf, spec -> start(spec, Runnable::run), completer).run();
     }
 
     private static ChildSpec named(ChildSpec spec) {

@@ -70,6 +70,10 @@ final class CoordinatorClient {
         return future;
     }
 
+    int partitionOf(String name) {
+        return directory.partitions().partitionOf(name);
+    }
+
     /** Throws an exception when the supervisor is closed. */
     void requireOpen() {
         if (closed) {

@@ -63,8 +63,7 @@ public final class Drain {
     /**
      * Like {@link #run}, but this node keeps its partitions, still counts for the quorum of the others, and can
      * {@linkplain #takeAgain take children again}. It does so before any child has left when no other node is ready,
-     * for
-     * example because all nodes were drained at the same time.
+     * for example because all nodes were drained at the same time.
      */
     public CompletableFuture<Boolean> rest(Duration timeout) {
         long deadline = time.millis() + timeout.toMillis();

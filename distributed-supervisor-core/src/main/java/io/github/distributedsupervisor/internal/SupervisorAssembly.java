@@ -24,6 +24,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -33,6 +34,7 @@ import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -107,12 +109,13 @@ public final class SupervisorAssembly {
             listeners.add(recorder);
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
+        MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
-                new Registry.Place(hazelcast, name, settings.backupCount(), plan.store(), threads.store(), time),
+                new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store(), threads.store(), time),
                 threads.control(),
                 threads.scheduler(),
                 closed::get);
-        NodeEvents nodeEvents = nodeEvents(plan, events, threads, closed);
+        NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
         QuorumGuard guard =
                 new QuorumGuard(settings.quorum(), settings.lease(), time, hazelcast.getLifecycleService()::isRunning);
@@ -235,10 +238,16 @@ public final class SupervisorAssembly {
         }
     }
 
-    private static NodeEvents nodeEvents(Plan plan, EventDispatcher events, ThreadPools threads, AtomicBoolean closed) {
+    private static NodeEvents nodeEvents(
+            Plan plan, MapAccess maps, EventDispatcher events, ThreadPools threads, AtomicBoolean closed) {
         NodeEventClaims claims = plan.nodeMonitoring() == NodeMonitoring.ONE_NODE
                 ? new NodeEventClaims(
-                        plan.hazelcast(), plan.name(), plan.settings().backupCount(), threads.scheduler(), closed::get)
+                        plan.hazelcast(),
+                        maps,
+                        plan.name(),
+                        plan.settings().backupCount(),
+                        threads.scheduler(),
+                        closed::get)
                 : null;
         return new NodeEvents(events, plan.nodeMonitoring(), claims);
     }

@@ -95,16 +95,19 @@ class ArchitectureTest {
         ONLY_TRANSPORT_USES_HAZELCAST_INTERNALS(noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".internal.transport")
-                .and()
-                .doNotHaveSimpleName("GridCalls") // it avoids the map's own futures, which create threads
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                                "com.hazelcast.spi..", "com.hazelcast.internal..", "com.hazelcast.jet..")
+                                "com.hazelcast.spi..",
+                                "com.hazelcast.internal..",
+                                "com.hazelcast.jet..",
+                                "com.hazelcast.map.impl..")
                         // documented for users, unlike the rest of com.hazelcast.spi
                         .and(outside("com.hazelcast.spi.merge")))),
         ONLY_RECORDS_USES_THE_MAP(noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".internal.records")
+                .and()
+                .haveNameNotMatching(".*\\.(MapOperations|ChangeEntriesOperation).*") // they need Hazelcast's internals
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.hazelcast.map..", "com.hazelcast.query..")),
@@ -187,7 +190,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; describe a new one in docs/limits.md, then count it here")
-                .containsExactly(19, 26);
+                .containsExactly(19, 27);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {

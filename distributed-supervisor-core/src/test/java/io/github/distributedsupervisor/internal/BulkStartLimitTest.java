@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ class BulkStartLimitTest {
     void limitsStartsInProgress() {
         CompletableFuture<List<StartResult>> done = new BulkStart(
                         specs(1_000),
+                        name -> 0,
                         spec -> {
                             CompletableFuture<ChildRef> start = new CompletableFuture<>();
                             underWay.add(start);
@@ -56,6 +58,7 @@ class BulkStartLimitTest {
     void survivesManyFailuresAtOnce() {
         CompletableFuture<List<StartResult>> done = new BulkStart(
                         specs(20_000),
+                        name -> 0,
                         spec -> {
                             throw new IllegalArgumentException(spec.name().orElseThrow());
                         },
@@ -72,6 +75,7 @@ class BulkStartLimitTest {
         int room = 10;
         CompletableFuture<List<StartResult>> done = new BulkStart(
                         specs(1_000),
+                        name -> 0,
                         spec -> {
                             if (underWay.size() == room) {
                                 throw new MailboxFullException("no room");
@@ -94,10 +98,28 @@ class BulkStartLimitTest {
     void survivesManyFailuresOnOneThread() {
         CompletableFuture<List<StartResult>> done = new BulkStart(
                         specs(20_000),
+                        name -> 0,
                         spec -> CompletableFuture.failedFuture(new IllegalStateException("closed")),
                         Runnable::run)
                 .run();
         assertThat(done).isCompleted();
         assertThat(done.join()).hasSize(20_000);
+    }
+
+    @Test
+    void childrenOfAPartitionStartTogether() {
+        List<String> started = new ArrayList<>();
+        CompletableFuture<List<StartResult>> done = new BulkStart(
+                        specs(6),
+                        name -> name.hashCode() % 2,
+                        spec -> {
+                            started.add(spec.name().orElseThrow());
+                            return CompletableFuture.failedFuture(new IllegalStateException("as told"));
+                        },
+                        Runnable::run)
+                .run();
+
+        assertThat(started).containsExactly("c1", "c3", "c5", "c0", "c2", "c4");
+        assertThat(done.join()).extracting(StartResult::name).containsExactly("c0", "c1", "c2", "c3", "c4", "c5");
     }
 }

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.DifferentSettingsException.Difference;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -109,9 +110,11 @@ public class NodeDirectory {
 
     /** Counts a child that was assigned to a node, until that node announces its own number. */
     public void placed(String node) {
-        // the other coordinators assign about as many children at the same time
-        known.placed(node, Math.max(1, (int)
-                members().stream().filter(known::isReady).count()));
+        if (strategy != PartitionOwnerPlacement.INSTANCE) { // it does not look at the numbers
+            // the other coordinators assign about as many children at the same time
+            known.placed(node, Math.max(1, (int)
+                    members().stream().filter(known::isReady).count()));
+        }
     }
 
     /** Why no children start now; null when enough nodes are together. */
@@ -174,8 +177,7 @@ public class NodeDirectory {
 
     /**
      * Completes when all have answered or cannot be reached. Does not wait for nodes that take no part, because a
-     * member
-     * that shuts down may answer late.
+     * member that shuts down may answer late.
      */
     private CompletableFuture<@Nullable Void> tell(
             Stream<String> members, NodeRequest request, BiConsumer<String, @Nullable NodeReply> answered) {

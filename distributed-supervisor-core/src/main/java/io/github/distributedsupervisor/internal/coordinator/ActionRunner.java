@@ -46,6 +46,7 @@ public final class ActionRunner {
     private final long answerMillis;
     private final Threads threads;
     private final WaitingMoves waiting;
+    private final WaitingClaims waitingClaims;
     private final Set<String> moving = ConcurrentHashMap.newKeySet();
     private final Set<String> claiming = ConcurrentHashMap.newKeySet();
     private final Set<String> expected = ConcurrentHashMap.newKeySet();
@@ -69,6 +70,8 @@ public final class ActionRunner {
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.threads = context.threads();
         this.waiting = new WaitingMoves(context.registry()::read, threads);
+        this.waitingClaims =
+                new WaitingClaims(context.settings().failoverSlice(), threads, this::askThenAssign, () -> wake.run());
     }
 
     public void wakes(Runnable newWake) {
@@ -113,6 +116,11 @@ public final class ActionRunner {
         }
     }
 
+    /** Whether children of lost nodes wait for their claim. The loop is woken when none waits any more. */
+    boolean claimsWait() {
+        return waitingClaims.any();
+    }
+
     void passivateIdle() {
         threads.control().execute(host.stops::passivateIdle);
     }
@@ -136,7 +144,7 @@ public final class ActionRunner {
             }
         }
         if (!unhosted.isEmpty() || !guard.isClear(view.members())) {
-            askThenAssign(unhosted, view);
+            waitingClaims.add(unhosted, view);
         }
     }
 
@@ -192,12 +200,19 @@ public final class ActionRunner {
      * writes the record again by itself.
      *
      * <p>Nothing is assigned until the nodes that answered are a quorum, and none of them knows a lost node that could
-     * still run children. If {@code unhosted} is empty, this only finds out whether this node may create and claim
+     * still run children. If the slice is empty, this only finds out whether this node may create and claim
      * children again.
+     *
+     * @return true when the claims have ended; false when nothing was assigned
      */
-    private void askThenAssign(List<Action.Assign> unhosted, ClusterView view) {
+    private CompletableFuture<Boolean> askThenAssign(WaitingClaims.Slice slice) {
+        ClusterView view = slice.view();
+        if (!view.members().equals(context.directory().members())) {
+            wake.run();
+            return CompletableFuture.completedFuture(false);
+        }
         Map<String, Long> names = new HashMap<>();
-        unhosted.forEach(child -> names.put(child.name(), child.record().incarnation()));
+        slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
         long askedAt = host.time.millis();
         List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
         for (String node : view.states().keySet()) {
@@ -205,44 +220,62 @@ public final class ActionRunner {
                 answers.add(context.peers().answer(node, NodeRequest.askTakeover(names, view.members()), answerMillis));
             }
         }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .whenCompleteAsync(
+        return allOf(answers)
+                .handleAsync(
                         (ignored, failure) -> {
                             boolean late = host.time.millis() - askedAt > answerMillis; // their promises may be over
                             if (failure != null || late || answers.stream().anyMatch(ActionRunner::isMissing)) {
                                 // a node did not answer: claim nothing until it answers or is no longer a member
-                                LOG.debug("cannot ask all nodes about {} children yet", unhosted.size(), failure);
+                                LOG.debug("cannot ask all nodes about {} children yet", names.size(), failure);
                                 threads.after(100, wake);
-                                return;
+                                return CompletableFuture.completedFuture(false);
                             }
-                            Set<String> running = new HashSet<>(running(names).keySet());
-                            long holdMillis = guard.giveUp(view.members());
-                            for (CompletableFuture<NodeReply> answer : answers) {
-                                NodeReply reply = answer.getNow(NodeReply.NONE);
-                                running.addAll(reply.incarnations().keySet());
-                                holdMillis = Math.max(holdMillis, reply.number());
-                            }
-                            if (!guard.isQuorum(1 + answers.size())) {
-                                return; // no retry: without a quorum, this node loses its lease too
-                            }
-                            if (holdMillis > 0) {
-                                threads.after(holdMillis, wake);
-                                return;
-                            }
-                            if (!guard.isClear(view.members())) {
-                                guard.cleared(view.members());
-                                wake.run();
-                            }
-                            for (Action.Assign child : unhosted) {
-                                if (!running.contains(child.name())) {
-                                    assign(child);
-                                }
-                            }
-                            if (!running.isEmpty()) {
-                                threads.after(500, wake); // an older instance may still be stopping
-                            }
+                            return assignIfAgreed(
+                                    slice,
+                                    names,
+                                    answers.stream()
+                                            .map(answer -> answer.getNow(NodeReply.NONE))
+                                            .toList());
                         },
-                        threads.control());
+                        threads.control())
+                .thenComposeAsync(assigned -> assigned, Runnable::run);
+    }
+
+    private CompletableFuture<Boolean> assignIfAgreed(
+            WaitingClaims.Slice slice, Map<String, Long> names, List<NodeReply> answers) {
+        Set<String> members = slice.view().members();
+        Set<String> running = new HashSet<>(running(names).keySet());
+        long holdMillis = guard.giveUp(members);
+        for (NodeReply reply : answers) {
+            running.addAll(reply.incarnations().keySet());
+            holdMillis = Math.max(holdMillis, reply.number());
+        }
+        if (!guard.isQuorum(1 + answers.size())) {
+            return CompletableFuture.completedFuture(
+                    false); // no retry: without a quorum, this node loses its lease too
+        }
+        if (holdMillis > 0) {
+            threads.after(holdMillis, wake);
+            return CompletableFuture.completedFuture(false);
+        }
+        if (!guard.isClear(members)) {
+            guard.cleared(members);
+            wake.run();
+        }
+        List<CompletableFuture<NodeReply>> assigned = new ArrayList<>();
+        for (Action.Assign child : slice.children()) {
+            if (!running.contains(child.name())) {
+                assigned.add(assign(child));
+            }
+        }
+        if (!running.isEmpty()) {
+            threads.after(500, wake); // an older instance may still be stopping
+        }
+        return allOf(assigned).thenApplyAsync(all -> true, Runnable::run);
+    }
+
+    private static CompletableFuture<Void> allOf(List<CompletableFuture<NodeReply>> answers) {
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
     }
 
     private static boolean isMissing(CompletableFuture<NodeReply> answer) {
@@ -266,11 +299,12 @@ public final class ActionRunner {
         return running;
     }
 
-    private void assign(Action.Assign assign) {
+    private CompletableFuture<NodeReply> assign(Action.Assign assign) {
         String name = assign.name();
         if (!claiming.add(name)) {
-            return;
+            return CompletableFuture.completedFuture(NodeReply.RETRY);
         }
+        CompletableFuture<NodeReply> answer = new CompletableFuture<>();
         boolean alone = host.coldStart.comesAlone(host.time.millis());
         Consumer<NodeReply> done = reply -> {
             claiming.remove(name);
@@ -279,6 +313,7 @@ public final class ActionRunner {
             } else if (alone) {
                 wake.run(); // the other children waited for this one
             }
+            answer.complete(reply);
         };
         ChildRecord record = assign.record();
         if (assign.hostDied() && assign.node().equals(context.directory().self())) {
@@ -287,6 +322,7 @@ public final class ActionRunner {
         } else {
             claims.claimAt(assign.node(), name, record.incarnation(), reasonOf(assign), done);
         }
+        return answer;
     }
 
     private static StartReason reasonOf(Action.Assign assign) {

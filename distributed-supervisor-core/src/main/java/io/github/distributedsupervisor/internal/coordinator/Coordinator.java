@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts, wakes and terminates children by changing their records. These requests go to the coordinator of the name.
- * For a moment, two nodes may both
- * consider themselves the coordinator of a name. This is harmless, because each change is a compare-and-set. Control
- * thread only.
+ * For a moment, two nodes may both consider themselves the coordinator of a name. This is harmless, because each change
+ * is a compare-and-set. Control thread only.
  */
 public final class Coordinator {
 
@@ -55,8 +54,7 @@ public final class Coordinator {
 
     /**
      * The answers to start requests that the record of their child does not tell any more. These requests may arrive
-     * once
-     * more, and must not start another child then.
+     * once more, and must not start another child then.
      */
     private final Map<UUID, NodeReply> answers = new LinkedHashMap<>() {
         @Override
@@ -171,12 +169,14 @@ public final class Coordinator {
     }
 
     private void create(StoredSpec spec, @Nullable ChildRecord previous, UUID id, Consumer<NodeReply> replyTo) {
-        NodeReply unable = whyNoNodeCan(spec);
+        ClusterView view = directory.view();
+        String node = view.placementOf(spec);
+        NodeReply unable = node == null ? whyNoNodeCan(spec, view) : null;
         if (unable != null) {
             replyTo.accept(unable);
             return;
         }
-        String node = directory.view().placementOf(spec);
+
         Registry.Condition condition = claims.clearance(null);
         if (condition == null || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
@@ -215,8 +215,7 @@ public final class Coordinator {
     }
 
     /** The answer when nodes accept children, but none of them knows the type of this one. Otherwise null. */
-    private @Nullable NodeReply whyNoNodeCan(StoredSpec spec) {
-        ClusterView view = directory.view();
+    private @Nullable NodeReply whyNoNodeCan(StoredSpec spec, ClusterView view) {
         if (view.readyNodes().isEmpty() || !view.nodesFor(spec.type()).isEmpty()) {
             return null;
         }

@@ -1,8 +1,14 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +21,24 @@ final class QuietSweeps {
     /** One of this many sweeps compares all records anyway, in case a change was missed. */
     static final int PERIOD = 15;
 
+    /** While nothing changes, the next complete sweep comes one sweep later for each so many records. */
+    static final int RECORDS_PER_SWEEP = 200;
+
     private long mark;
     /** False from the start of a pass until {@link #foundInOrder}, so a complete pass follows one that has failed. */
     private boolean inOrder;
     /** Whether the audit of the last complete pass has found nothing, or only names that were compared again. */
     private boolean audited;
+
+    /** Whether the last complete pass was a sweep. */
+    private boolean wasSweep;
     /** The number of sweeps until the next complete one. */
     private int left;
 
+    /** How many sweeps may follow after {@link #left} is used up, if nothing changes. */
+    private long extra;
+
+    private Set<String> sample = Set.of();
     private Set<String> unsettled = Set.of();
     /** The names that were unsettled in the last pass and have not changed since. */
     private Set<String> stalled = Set.of();
@@ -52,13 +68,16 @@ final class QuietSweeps {
         }
         // a child that changes during an audit looks like a problem, but this pass compares it anyway
         audited |= problems != null && names.containsAll(problems);
-        boolean enough = inOrder && audited && changed != null && newMark == mark && left > 0;
+        extra = names.isEmpty() ? extra : 0;
+        boolean enough = inOrder && audited && changed != null && newMark == mark && left + extra > 0;
         inOrder = enough && names.isEmpty();
         if (enough) {
             left -= sweeps ? 1 : 0;
             return names;
         }
         mark = newMark;
+        extra = 0;
+        wasSweep = sweeps;
         audited = false;
         left = sweeps ? PERIOD - 1 : 0; // without an audit, the next sweep must be complete too
         return null;
@@ -73,5 +92,31 @@ final class QuietSweeps {
     void foundInOrder(Set<String> newUnsettled) {
         unsettled = newUnsettled;
         inOrder = Collections.disjoint(stalled, newUnsettled);
+    }
+
+    /**
+     * Called with the records of a complete pass. With many records, the next one comes later, so that an idle node needs
+     * the same processor time with any number of children. It still comes before a sleeping child has to wake.
+     *
+     * @param until the runs that are due before this time count as unsettled anyway; in epoch millis
+     */
+    void read(List<ChildRecord> all, long until, long sweepMillis) {
+        extra = wasSweep ? all.size() / RECORDS_PER_SWEEP : 0;
+        for (ChildRecord record : all) {
+            PlannedRun run = record.phase() == Phase.PASSIVE ? RunPlanner.first(record.spec()) : null;
+            if (run != null) { // half of the time, because sweeps can be late
+                extra = Math.min(extra, Math.max(0, run.next() - until) / sweepMillis / 2);
+            }
+        }
+        sample = all.stream()
+                .filter(ChildRecord::live)
+                .limit(1)
+                .map(ChildRecord::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Names whose records must still exist. Empty, except in the sweeps that would be complete with few records. */
+    Set<String> sample() {
+        return left < 0 && (left + 1) % PERIOD == 0 ? sample : Set.of();
     }
 }

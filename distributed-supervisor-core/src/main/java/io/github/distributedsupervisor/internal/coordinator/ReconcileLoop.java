@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
@@ -74,6 +75,7 @@ public final class ReconcileLoop {
     private final ScheduledExecutorService thread;
     private final StoreRestore storeRestore;
     private final OverdueClaims overdueClaims;
+    private final FailoverSearch search;
     private final QuietSweeps quiet = new QuietSweeps();
     private final AtomicBoolean woken = new AtomicBoolean();
     private volatile boolean news = true;
@@ -109,6 +111,7 @@ public final class ReconcileLoop {
         this.taken = taken;
         this.settings = context.settings();
         this.time = context.time();
+        this.search = new FailoverSearch(settings.failoverSlice());
         this.thread = context.threads().ownThread("reconcile");
     }
 
@@ -227,22 +230,64 @@ public final class ReconcileLoop {
 
     private void compareAll(boolean sweeps) {
         ClusterView before = directory.view();
-        List<LocalChild> children = host.snapshot();
         Set<Object> mine = directory
                 .partitions()
                 .keysWhere((partition, owner) -> before.self().equals(before.coordinatorOf(partition, owner)));
         storeRestore.check(mine, before.members(), sweeps, this::wake);
+        Set<Object> slice = sliceToSearch(before);
+        if (!slice.isEmpty()) {
+            compareUnhosted(slice);
+        } else if (runner.claimsWait()) {
+            over(); // the loop is woken when they are under way
+        } else {
+            readAll(mine, sweeps);
+        }
+    }
+
+    private Set<Object> sliceToSearch(ClusterView view) {
+        search.see(view);
+        if (!context.guard().isClear(view.members())) {
+            return Set.of(); // no child can be claimed yet
+        }
+        PartitionTable partitions = directory.partitions();
+        FailoverSearch.Partitions mine = new FailoverSearch.Partitions(
+                partitions.keysWhere((partition, owner) ->
+                        view.alive(owner) && view.self().equals(view.coordinatorOf(partition, owner))),
+                partitions.keysWhere((partition, owner) -> !view.alive(owner)).isEmpty(),
+                Math.max(expectedRecords, host.count()));
+        return search.next(mine, runner.claimsWait());
+    }
+
+    /** Decides only about the children of lost nodes in some partitions. The next pass follows at once. */
+    private void compareUnhosted(Set<Object> partitionKeys) {
+        wake();
+        read(() -> registry.inPartitions(partitionKeys), records -> {
+            List<ChildRecord> unhosted = records.stream()
+                    .filter(record -> record.host() != null && !directory.isMember(record.host()))
+                    .toList();
+            decide(
+                    unhosted.stream().map(ChildRecord::name).collect(Collectors.toSet()),
+                    false,
+                    List.of(),
+                    unhosted,
+                    List.of());
+        });
+    }
+
+    private void readAll(Set<Object> mine, boolean sweeps) {
+        String self = directory.self();
+        List<LocalChild> children = host.snapshot();
         int reads = 1 + expectedRecords / RECORDS_PER_READ;
         expectedRecords += RECORDS_PER_READ;
         readPartitions(new ArrayList<>(mine), 1 + mine.size() / reads, new ArrayList<>(), coordinated -> {
             expectedRecords = coordinated.size();
+            quiet.read(
+                    coordinated,
+                    time.epochMillis() + restMillis(),
+                    settings.sweepInterval().toMillis());
             storeRestore.retryUnreadable(coordinated, sweeps, this::wake);
             storeRestore.compareAgain(taken.see(coordinated, time.millis()));
-            readHosted(
-                    before.self(),
-                    coordinated,
-                    children,
-                    hosted -> decide(null, sweeps, children, coordinated, hosted));
+            readHosted(self, coordinated, children, hosted -> decide(null, sweeps, children, coordinated, hosted));
         });
     }
 
@@ -253,7 +298,7 @@ public final class ReconcileLoop {
             runner.passivateIdle();
         }
         if (names.isEmpty()) {
-            over();
+            checkSample(sweeps ? quiet.sample() : Set.of());
             return;
         }
         String self = directory.self();
@@ -264,6 +309,20 @@ public final class ReconcileLoop {
         read(() -> registry.named(mine), coordinated -> {
             taken.seeSome(coordinated);
             readHosted(self, coordinated, children, hosted -> decide(names, false, children, coordinated, hosted));
+        });
+    }
+
+    /** Compares all records if one of these is missing, because somebody may have cleared the map. */
+    private void checkSample(Set<String> sample) {
+        if (sample.isEmpty()) {
+            over();
+            return;
+        }
+        read(() -> registry.named(sample), found -> {
+            if (found.size() < sample.size()) {
+                wake();
+            }
+            over();
         });
     }
 
@@ -378,11 +437,14 @@ public final class ReconcileLoop {
         }
         boolean moves = !input.moving().isEmpty() || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
         if (!waitsForStability && !moves && isInOrder(input.view())) {
-            long restMillis = QuietSweeps.PERIOD * settings.sweepInterval().toMillis();
-            quiet.foundInOrder(Reconciler.unsettled(
-                    input, actions, input.now() + restMillis + input.limits().wakeAheadMillis()));
+            quiet.foundInOrder(Reconciler.unsettled(input, actions, input.now() + restMillis()));
         }
         over();
+    }
+
+    /** A sleeping child whose run is due within this time may have to wake before all records are compared again. */
+    private long restMillis() {
+        return (QuietSweeps.PERIOD + SWEEPS_AHEAD) * settings.sweepInterval().toMillis();
     }
 
     private boolean isInOrder(ClusterView view) {

@@ -114,8 +114,7 @@ public record RequestHandler(
 
     /**
      * Answers OK only after a quorum has confirmed the lease of this node. It may be cut off without knowing it, and
-     * then
-     * the other side does not know of the change.
+     * then the other side does not know of the change.
      */
     private Consumer<NodeReply> whenConfirmed(Consumer<NodeReply> replyTo) {
         return reply -> {

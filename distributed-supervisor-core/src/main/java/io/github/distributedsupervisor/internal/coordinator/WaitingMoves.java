@@ -16,8 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The children that wait for their move to a better node. When one child has arrived, this class finds the next move.
- * It
- * reads single records for that, because a pass reads all of them. Control thread only.
+ * It reads single records for that, because a pass reads all of them. Control thread only.
  */
 final class WaitingMoves {
 
@@ -51,8 +50,7 @@ final class WaitingMoves {
 
     /**
      * Continues with the next move when a child that was handed off runs again. Continues with null when no child
-     * waits,
-     * or when this takes more than half a second. Then the next pass decides.
+     * waits, or when this takes more than half a second. Then the next pass decides.
      */
     void after(String moved, Consumer<Action.@Nullable RequestRelease> then) {
         awaitArrival(moved, ARRIVAL_CHECKS, then);

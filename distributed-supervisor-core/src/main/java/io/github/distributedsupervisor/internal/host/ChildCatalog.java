@@ -91,9 +91,7 @@ public final class ChildCatalog {
         if (!listing.hostedOnly()) {
             elsewhere.collect(listing, incarnations);
         }
-        while (incarnations.size() > listing.limit()) {
-            incarnations.pollLastEntry();
-        }
+
         return incarnations;
     }
 }

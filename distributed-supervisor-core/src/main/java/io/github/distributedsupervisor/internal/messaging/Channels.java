@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,6 +46,7 @@ public final class Channels {
     final Time time;
     private final ScheduledExecutorService scheduler;
     private final Capacity capacity;
+    private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile boolean closed;
 
     /**
@@ -76,9 +78,9 @@ public final class Channels {
         this.capacity = capacity;
     }
 
-    /** Starts to check deadlines. */
+    /** Starts to remove idle channels. */
     public void start() {
-        scheduler.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+
         scheduler.scheduleWithFixedDelay(this::retireIdle, RETIRE_MILLIS, RETIRE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -139,6 +141,19 @@ public final class Channels {
 
     void watch(Channel channel) {
         watched.add(channel);
+        tickSoon();
+    }
+
+    /** Deadlines are checked only while messages wait, so that an idle node does not wake up for them. */
+    private void tickSoon() {
+        if (!watched.isEmpty() && !ticking.get() && ticking.compareAndSet(false, true)) {
+            try {
+                later(TICK_MILLIS, this::tick);
+            } catch (Throwable e) {
+                ticking.set(false);
+                FatalError.survived(LOG, "checking the deadlines of messages", e);
+            }
+        }
     }
 
     private void tick() {
@@ -154,9 +169,12 @@ public final class Channels {
                 FatalError.survived(LOG, "checking the deadlines of messages", e);
             }
         }
+        ticking.set(false);
+        tickSoon();
     }
 
     private void retireIdle() {
+        tickSoon(); // in case the last attempt has failed
         long now = time.nanos();
         try {
             channels.values().removeIf(channel -> channel.retireIfIdle(now));

@@ -48,6 +48,9 @@ public record ChildRecord(
     private static final long STABLE_MILLIS =
             RestartBackOff.DEFAULT.resetAfter().toMillis();
 
+    private static final int RUN_BYTES = 100;
+    private static final int FAILURE_BYTES = 4_000;
+
     public String name() {
         return spec.name();
     }
@@ -80,6 +83,14 @@ public record ChildRecord(
         return one == null || other == null
                 ? one == other
                 : one.revision() == other.revision() && one.changeId().equals(other.changeId());
+    }
+
+    /** The estimated size of the parts that can be large. */
+    int bytes() {
+        return spec.arguments().length
+                + (state == null ? 0 : state.length)
+                + RUN_BYTES * spec.runs().size()
+                + FAILURE_BYTES * history.lastFailures().size();
     }
 
     public boolean hostedBy(String member) {

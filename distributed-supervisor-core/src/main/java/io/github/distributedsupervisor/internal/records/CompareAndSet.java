@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A repeated call recognizes its own change by the change id.
  *   <li>Backups do not repeat the comparison; they get the new value through {@link Replace}.
  *   <li>The caller can name members that the owner of the record must see, and members that it must not see. So a
- *       change
- *       is not applied if it arrives after a member has left, or if its sender did not know of a new member yet.
+ *       change is not applied if it arrives after a member has left, or if its sender did not know of a new member yet.
  * </ul>
  */
 final class CompareAndSet
@@ -60,7 +59,9 @@ final class CompareAndSet
     }
 
     private static Set<UUID> idsOf(Set<String> members) {
-        return members.stream().map(UUID::fromString).collect(Collectors.toUnmodifiableSet());
+        return members.isEmpty()
+                ? Set.of()
+                : members.stream().map(UUID::fromString).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
@@ -139,5 +140,38 @@ final class CompareAndSet
         update = RecordValue.complete(in.readObject());
         present = Set.copyOf(WireValues.readAll(in, WireValues::readId));
         absent = Set.copyOf(WireValues.readAll(in, WireValues::readId));
+    }
+
+    /** Applies a change on a backup: sets the value that the owner of the record has set. */
+    static final class Replace implements EntryProcessor<String, RecordValue, Outcome>, RegistrySerialization.Numbered {
+
+        private @Nullable RecordValue value;
+
+        Replace() {}
+
+        Replace(@Nullable RecordValue value) {
+            this.value = value;
+        }
+
+        @Override
+        public @Nullable Outcome process(Entry<String, RecordValue> entry) {
+            entry.setValue(value);
+            return null;
+        }
+
+        @Override
+        public int getClassId() {
+            return RegistrySerialization.REPLACE;
+        }
+
+        @Override
+        public void writeData(ObjectDataOutput out) throws IOException {
+            out.writeObject(value);
+        }
+
+        @Override
+        public void readData(ObjectDataInput in) throws IOException {
+            value = RecordValue.complete(in.readObject());
+        }
     }
 }

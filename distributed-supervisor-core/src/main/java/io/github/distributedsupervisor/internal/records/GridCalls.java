@@ -1,13 +1,7 @@
 package io.github.distributedsupervisor.internal.records;
 
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.MapOperation;
-import com.hazelcast.map.impl.proxy.MapProxyImpl;
-import com.hazelcast.spi.impl.NodeEngine;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,13 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Calls a Hazelcast map with a time limit. Each call ends with an answer, a failure or a timeout.
- *
- * <p>This class does not use the asynchronous methods of {@link IMap}, but invokes the operations behind them itself.
- * These methods complete their futures on Hazelcast's default executor. On a machine with two processors, that executor
- * creates a thread for each answer. This took most of the time that the start of a child needed.
- */
+/** Calls a Hazelcast map with a time limit. Each call ends with an answer, a failure or a timeout. */
 final class GridCalls<V> {
 
     // when a member dies, its answer may never arrive, and Hazelcast itself would wait for a minute
@@ -39,6 +27,7 @@ final class GridCalls<V> {
     private static final long MEMBER_LEFT_MILLIS = 100;
 
     private final IMap<String, V> map;
+    private final MapAccess access;
     private final Executor executor;
     private final ScheduledExecutorService scheduler;
     private final Set<CompletableFuture<?>> changes = ConcurrentHashMap.newKeySet();
@@ -47,7 +36,8 @@ final class GridCalls<V> {
      * @param executor handles answers
      * @param scheduler schedules timeouts and retries
      */
-    GridCalls(IMap<String, V> map, Executor executor, ScheduledExecutorService scheduler) {
+    GridCalls(IMap<String, V> map, MapAccess access, Executor executor, ScheduledExecutorService scheduler) {
+        this.access = access;
         this.map = map;
         this.executor = executor;
         this.scheduler = scheduler;
@@ -55,51 +45,29 @@ final class GridCalls<V> {
 
     /** Reads a value. It may be of any type, because anyone who can reach the cluster can store any value. */
     void read(String name, BiConsumer<@Nullable Object, @Nullable Throwable> handler) {
-        attempt(
-                READ_MILLIS,
-                () -> map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, null) : map.getAsync(name),
-                handler);
+        attempt(READ_MILLIS, () -> access.read(map, name), handler);
     }
 
     /**
-     * A change fails when a backup has not confirmed it. This is set for each operation, because the property that sets
-     * it for the whole member also lets the merge of a split cluster fail.
+     * Runs a processor on an entry.
+     *
+     * @param bytes the estimated size of the processor
      */
-    private static CompletionStage<?> invoke(
-            MapProxyImpl<?, ?> own, String name, @Nullable EntryProcessor<?, ?, ?> change) {
-        NodeEngine engine = own.getNodeEngine();
-        Data key = engine.getSerializationService().toData(name, own.getPartitionStrategy());
-        MapOperation operation = change == null
-                ? own.getOperationProvider().createGetOperation(own.getName(), key)
-                : own.getOperationProvider().createEntryOperation(own.getName(), key, change);
-        operation.setThreadId(ThreadUtil.getThreadId());
-        return engine.getOperationService()
-                .createInvocationBuilder(
-                        MapService.SERVICE_NAME,
-                        operation,
-                        engine.getPartitionService().getPartitionId(key))
-                .setFailOnIndeterminateOperationState(true)
-                .setResultDeserialized(false)
-                .setAsync()
-                .invoke();
-    }
-
-    /** Runs a processor on an entry. */
     <R> void change(
-            String name, EntryProcessor<String, V, R> change, BiConsumer<@Nullable R, @Nullable Throwable> handler) {
-        CompletableFuture<?> answer = attempt(
-                CHANGE_MILLIS,
-                () -> map instanceof MapProxyImpl<?, ?> own ? invoke(own, name, change) : map.submitToKey(name, change),
-                handler);
+            String name,
+            EntryProcessor<String, V, R> change,
+            int bytes,
+            BiConsumer<@Nullable R, @Nullable Throwable> handler) {
+        CompletableFuture<?> answer = attempt(CHANGE_MILLIS, () -> access.change(map, name, change, bytes), handler);
         changes.add(answer);
         answer.whenCompleteAsync((value, failure) -> changes.remove(answer), Runnable::run);
     }
 
     private <T> CompletableFuture<?> attempt(
             long timeoutMillis,
-            Supplier<CompletionStage<?>> action,
+            Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
-        CompletableFuture<?> answer = start(action);
+        CompletableFuture<MapAccess.Answer> answer = start(action);
         Future<?> timeout = afterMillis(timeoutMillis, () -> giveUp(answer));
         answer.whenCompleteAsync(
                 (value, failure) -> {
@@ -154,8 +122,8 @@ final class GridCalls<V> {
     }
 
     @SuppressWarnings("unchecked") // the caller knows the type of the answer
-    private <T> @Nullable T deserialized(@Nullable Object value) {
-        return map instanceof MapProxyImpl<?, ?> own ? own.getNodeEngine().toObject(value) : (T) value;
+    private static <T> @Nullable T deserialized(MapAccess.Answer answer) {
+        return (T) answer.get();
     }
 
     void soon(Runnable action) {

@@ -24,11 +24,12 @@ final class GridRecords {
      */
     GridRecords(
             IMap<String, RecordValue> map,
+            MapAccess access,
             Executor executor,
             ScheduledExecutorService scheduler,
             BooleanSupplier stopped) {
         this.executor = executor;
-        this.calls = new GridCalls<>(map, executor, scheduler);
+        this.calls = new GridCalls<>(map, access, executor, scheduler);
         this.stopped = stopped;
     }
 
@@ -119,7 +120,7 @@ final class GridRecords {
                 settle(expected, update, condition, result, mayFail, refused ? failure : null);
             }
         };
-        calls.change(update.name(), change, answer);
+        calls.change(update.name(), change, update.bytes(), answer);
     }
 
     private void settle(
@@ -151,7 +152,7 @@ final class GridRecords {
 
     /** Removes an expired tombstone from the grid, unless the name was started again. Then runs an action. */
     void purge(ChildRecord tombstone, Runnable then) {
-        calls.change(tombstone.name(), new CompareAndSet(tombstone, null), (outcome, failure) -> {
+        calls.change(tombstone.name(), new CompareAndSet(tombstone, null), 0, (outcome, failure) -> {
             if (failure == null) {
                 then.run();
             }

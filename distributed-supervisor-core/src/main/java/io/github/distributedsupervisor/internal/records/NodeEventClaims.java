@@ -30,6 +30,7 @@ public final class NodeEventClaims {
      */
     public NodeEventClaims(
             HazelcastInstance hazelcast,
+            MapAccess access,
             String supervisor,
             int backupCount,
             ScheduledExecutorService scheduler,
@@ -39,7 +40,7 @@ public final class NodeEventClaims {
         if (!config.findMapConfig(mapName).getName().equals(mapName)) {
             config.addMapConfig(new MapConfig(mapName).setBackupCount(backupCount));
         }
-        this.calls = new GridCalls<>(hazelcast.getMap(mapName), Runnable::run, scheduler);
+        this.calls = new GridCalls<>(hazelcast.getMap(mapName), access, Runnable::run, scheduler);
         this.stopped = stopped;
     }
 
@@ -74,7 +75,7 @@ public final class NodeEventClaims {
     }
 
     private void claim(String event, ClaimNodeEvent claim, CompletableFuture<Boolean> result) {
-        calls.change(event, claim, (token, failure) -> {
+        calls.change(event, claim, 0, (token, failure) -> {
             if (failure == null || stopped.getAsBoolean()) {
                 result.complete(claim.token().equals(token));
             } else {

@@ -43,6 +43,7 @@ public class Registry implements Records {
      */
     public record Place(
             HazelcastInstance hazelcast,
+            MapAccess access,
             String supervisor,
             int backupCount,
             @Nullable ChildStore store,
@@ -51,8 +52,7 @@ public class Registry implements Records {
 
     /**
      * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is
-     * the
-     * member that has the partition of the record.
+     * the member that has the partition of the record.
      *
      * @param present the ids of members that it must see
      * @param absent the ids of members that it must not see
@@ -81,7 +81,7 @@ public class Registry implements Records {
         this.stored =
                 store == null ? null : new StoreClient(store, node, place.storeThreads(), scheduler, place.time());
         this.executor = executor;
-        this.grid = new GridRecords(map, executor, scheduler, stopped);
+        this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
         this.all = new ManyRecords(map);
         this.changes = RegistryMap.changes(hazelcast);
     }
@@ -230,8 +230,7 @@ public class Registry implements Records {
 
     /**
      * Saves the last state of a child in the store only, unless the store has a later change of its record. Does
-     * nothing
-     * without a store.
+     * nothing without a store.
      */
     public void saveState(ChildRecord record, byte[] state, long now) {
         if (stored != null) {

@@ -45,7 +45,7 @@ public final class RegistrySerialization {
         return switch (classId) {
             case RECORD -> new RecordValue();
             case COMPARE_AND_SET -> new CompareAndSet();
-            case REPLACE -> new Replace();
+            case REPLACE -> new CompareAndSet.Replace();
             case OUTCOME -> new Outcome();
             case CLAIM_NODE_EVENT -> new ClaimNodeEvent();
             case SUSPECTS_ONLY -> new PoisonSuspectsFilter();

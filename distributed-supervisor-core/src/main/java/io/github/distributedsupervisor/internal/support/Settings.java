@@ -7,7 +7,11 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.Set;
 
-/** The settings of a supervisor. The builder has checked them. */
+/**
+ * The settings of a supervisor. The builder has checked them.
+ *
+ * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
+ */
 public record Settings(
         Duration callTimeout,
         Duration startTimeout,
@@ -31,6 +35,7 @@ public record Settings(
         Quorum quorum,
         Duration lease,
         int historySize,
+        int failoverSlice,
         boolean eventsSuppressed) {
 
     public Settings {

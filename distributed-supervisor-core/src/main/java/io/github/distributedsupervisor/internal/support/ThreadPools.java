@@ -180,6 +180,12 @@ public final class ThreadPools implements Threads {
         return current != null && Time.SYSTEM.nanos() - current.sinceNanos() > HANGS_NANOS ? current.thread() : null;
     }
 
+    /** Whether the current thread is the control thread. */
+    public boolean isControl() {
+        Step current = step;
+        return current != null && current.thread() == Thread.currentThread();
+    }
+
     /** Runs children. */
     public Executor children() {
         return children;

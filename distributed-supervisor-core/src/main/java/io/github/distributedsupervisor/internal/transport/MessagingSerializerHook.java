@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.DataSerializerHook;
 import com.hazelcast.nio.serialization.DataSerializableFactory;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import java.util.HashMap;
 
 /** Creates the objects that nodes send to each other. Hazelcast finds this class through {@code META-INF/services}. */
 public final class MessagingSerializerHook implements DataSerializerHook {
@@ -13,6 +14,8 @@ public final class MessagingSerializerHook implements DataSerializerHook {
     static final int REPLY = 102;
     static final int NODE_REPLY = 103;
     static final int MEMBERSHIP_CHECK = 104;
+    static final int CHANGE_ENTRIES = 105;
+    static final int BY_KEY = 106;
 
     @Override
     public int getFactoryId() {
@@ -35,6 +38,8 @@ public final class MessagingSerializerHook implements DataSerializerHook {
             case REPLY -> new WireReply();
             case NODE_REPLY -> new WireNodeReply();
             case MEMBERSHIP_CHECK -> new MembershipCheckOperation();
+            case CHANGE_ENTRIES -> new ChangeEntriesOperation();
+            case BY_KEY -> new ChangeEntriesOperation.ByKey(new HashMap<>());
             default ->
                 throw new IllegalArgumentException(
                         "unknown class id " + classId + ": another version of distributed-supervisor sent it");

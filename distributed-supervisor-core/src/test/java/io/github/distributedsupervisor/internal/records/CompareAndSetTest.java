@@ -123,7 +123,7 @@ class CompareAndSetTest {
         effect.process(new RegistryModel.MapEntry(backup, "room-1")); // this backup missed the earlier change
         effect.process(new RegistryModel.MapEntry(backup, "room-1"));
 
-        assertThat(effect).isInstanceOf(Replace.class);
+        assertThat(effect).isInstanceOf(CompareAndSet.Replace.class);
         assertThat(backup.get("room-1").content()).usingRecursiveComparison().isEqualTo(stored());
     }
 
@@ -162,7 +162,7 @@ class CompareAndSetTest {
         assertThat(map).isEmpty();
 
         apply(null, first);
-        copyOf((Replace) deletion.getBackupProcessor()).process(entry);
+        copyOf((CompareAndSet.Replace) deletion.getBackupProcessor()).process(entry);
         assertThat(map).as("a backup").isEmpty();
     }
 

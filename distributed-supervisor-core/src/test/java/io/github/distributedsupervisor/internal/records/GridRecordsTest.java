@@ -11,6 +11,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.lang.reflect.Proxy;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,8 @@ class GridRecordsTest {
     void unansweredReadFailsAsClosedOnceStopped() {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try {
-            GridRecords records = new GridRecords(mapWithoutAnswers(), Runnable::run, scheduler, () -> true);
+            GridRecords records =
+                    new GridRecords(mapWithoutAnswers(), new PlainMapAccess(), Runnable::run, scheduler, () -> true);
 
             assertThatThrownBy(() -> records.readUntilAnswered("child").get(10, TimeUnit.SECONDS))
                     .cause()
@@ -54,6 +56,7 @@ class GridRecordsTest {
                                     : CompletableFuture.completedFuture(new Outcome(true, null));
                         default -> throw new UnsupportedOperationException(method);
                     }),
+                    new PlainMapAccess(),
                     Runnable::run,
                     scheduler,
                     () -> false);
@@ -81,7 +84,12 @@ class GridRecordsTest {
             await().until(() ->
                     partition.getOwner() != null && first.getPartitionService().isClusterSafe());
             HazelcastInstance backup = partition.getOwner().localMember() ? second : first;
-            GridRecords records = new GridRecords(first.getMap("records"), Runnable::run, scheduler, () -> false);
+            GridRecords records = new GridRecords(
+                    first.getMap("records"),
+                    new MapOperations(Runnable::run, () -> false),
+                    Runnable::run,
+                    scheduler,
+                    () -> false);
             Util.getNodeEngine(backup).getOperationService().execute(new Block(partition.getPartitionId(), end));
 
             Outcome outcome =

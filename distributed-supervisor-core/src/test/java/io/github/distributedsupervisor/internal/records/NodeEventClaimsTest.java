@@ -8,6 +8,7 @@ import com.hazelcast.core.EntryView;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,8 @@ class NodeEventClaimsTest {
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         hazelcast = Hazelcast.newHazelcastInstance(config);
-        claims = new NodeEventClaims(hazelcast, "claims", 1, SCHEDULER, () -> false);
+        claims = new NodeEventClaims(
+                hazelcast, new MapOperations(Runnable::run, () -> false), "claims", 1, SCHEDULER, () -> false);
         map = hazelcast.getMap("claims.node-events");
     }
 

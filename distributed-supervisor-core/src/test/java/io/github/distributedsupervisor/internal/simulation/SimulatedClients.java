@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Simulates users and operators. Four children are started again and again, and must keep running. Two are started once
  * and terminated once. For most seeds, these six have a schedule, and operators restart, move and unpin some of them.
  * Two more come and go: one sleeps when nobody wakes it, the other is a job that ends by itself. The last one is
- * started
- * and terminated in turn.
+ * started and terminated in turn.
  */
 final class SimulatedClients {
 
@@ -108,10 +107,8 @@ final class SimulatedClients {
 
     /**
      * Sends each request only after the previous one was answered, so the last answer says whether the child exists.
-     * When
-     * a split begins, not all members know of it yet, and an answer may be undone after the split. So it does not
-     * count,
-     * and the next request waits until the split is over.
+     * When a split begins, not all members know of it yet, and an answer may be undone after the split. So it does not
+     * count, and the next request waits until the split is over.
      */
     private void startAndTerminate(String name, long until) {
         if (simulation.elapsed() >= until) {
@@ -218,8 +215,7 @@ final class SimulatedClients {
 
     /**
      * Reads the record first, so that only the child that it describes is terminated. The record must not be outdated,
-     * so
-     * the lease of the node is confirmed after that.
+     * so the lease of the node is confirmed after that.
      */
     private void terminate(String name, long deadline, Consumer<Status> then) {
         SimulatedNode asker = anyNode();

@@ -47,7 +47,7 @@ final class SimulatedNode {
             SizeLimits.NONE,
             SimulatedClients.OFTEN);
 
-    private static Settings settings(Duration lease) {
+    private static Settings settings(Duration lease, int failoverSlice) {
         return new Settings(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
@@ -71,6 +71,7 @@ final class SimulatedNode {
                 Quorum.majority(),
                 lease,
                 0,
+                failoverSlice,
                 false);
     }
 
@@ -115,7 +116,7 @@ final class SimulatedNode {
         this.number = number;
         this.lease = Simulation.LEASES.get(number % Simulation.LEASES.size());
         this.patience = QuorumGuard.marginOf(lease).toMillis();
-        Settings settings = settings(lease);
+        Settings settings = settings(lease, simulation.failoverSlice);
         this.simulation = simulation;
         this.clock = clock;
         takeNewId();

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation {
 
+    /** From these last three digits of the seed on, a failover is done in slices, as with many children. */
+    static final int SMALL_SLICES = 900;
+
     static final Duration LEASE = Duration.ofSeconds(2);
     static final Duration LONGEST_LEASE = LEASE.multipliedBy(2);
     /** The nodes have different leases, as in a rolling restart that changes the setting. */
@@ -92,6 +95,7 @@ final class Simulation {
     private final Map<String, Integer> crashes = new TreeMap<>();
     private long now = START;
     private long versions;
+    final int failoverSlice;
     private boolean calm;
     private Violation broken;
 
@@ -99,6 +103,7 @@ final class Simulation {
     Simulation(long seed, Set<Mitigation> off, boolean traced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.slow = seed < 0;
+        this.failoverSlice = Math.abs(seed) % 1_000 >= SMALL_SLICES ? 1 : 1_024;
         this.scenario = Scenario.of(seed);
         this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
                 .mapToObj(i -> "child-" + i)

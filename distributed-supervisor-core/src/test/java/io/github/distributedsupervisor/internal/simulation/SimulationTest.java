@@ -65,6 +65,16 @@ class SimulationTest {
     }
 
     @Test
+    void failoverInSlicesKeepsThePromises() {
+        assertThat(search(
+                        Simulation.SMALL_SLICES,
+                        Simulation.SMALL_SLICES + 20,
+                        1,
+                        seed -> isBroken(seed, Set.of(), new LongAdder())))
+                .isEmpty();
+    }
+
+    @Test
     void sameSeedGivesSameTrace() {
         Simulation first = new Simulation(7, Set.of(), true);
         Simulation second = new Simulation(7, Set.of(), true);

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Registry;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ final class WeakRegistry extends Registry {
         super(
                 new Place(
                         node.hazelcast().instance(),
+                        new PlainMapAccess(),
                         simulation.store == null ? "plain" : "stored",
                         2,
                         simulation.store,

@@ -28,7 +28,7 @@ import org.springframework.util.unit.DataSize;
  * @param drainTimeout Maximum time that a shutdown of the application waits until the children have moved to other
  *     nodes.
  * @param sweepInterval Interval at which records, members and local children are compared to repair differences. While
- *     the nodes stay the same, only every 15th comparison reads all records. The others read those that have changed.
+ *     the nodes stay the same, at most every 15th comparison reads all records. The others read only the changed ones.
  * @param minNodes Number of nodes that must reach each other to run children, or 'majority' for more than half of the
  *     largest number of nodes that were connected at the same time. With 1, each side of a split network runs all
  *     children. Use the same value on all nodes.

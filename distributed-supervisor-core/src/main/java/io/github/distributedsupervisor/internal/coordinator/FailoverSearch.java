@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the partitions in which a node looks for the children of a lost node, when it has many records. A pass over
+ * all records would take seconds, and no child would start before its end. So the node reads a few partitions in each
+ * pass. It begins with those that it has got from the lost node, because by default children run on the owner of their
+ * partition. Not thread-safe.
+ */
+final class FailoverSearch {
+
+    private final int sliceSize;
+    private final Set<Object> searched = new HashSet<>();
+    private Set<String> nodes = Set.of();
+    private Set<Object> ownBefore = Set.of();
+    private boolean searches;
+
+    /** @param sliceSize about so many records are read in one pass */
+    FailoverSearch(int sliceSize) {
+        this.sliceSize = sliceSize;
+    }
+
+    /**
+     * The partitions that this node coordinates.
+     *
+     * @param readable a key of each partition whose owner is a member
+     * @param complete whether all partitions of the cluster have such an owner
+     * @param records about how many records they contain
+     */
+    record Partitions(Set<Object> readable, boolean complete, int records) {}
+
+    /** Begins a search when one of the nodes of the last call is no longer a member. */
+    void see(ClusterView view) {
+        if (!view.members().containsAll(nodes)) {
+            searches = true;
+            searched.clear();
+        }
+        nodes = view.members().stream()
+                .filter(node -> view.stateOf(node) != NodeState.ABSENT)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The keys of the partitions to read in this pass. Empty when there is nothing to search now.
+     *
+     * @param onlyNew whether to leave the partitions for later that this node had before the loss
+     */
+    Set<Object> next(Partitions mine, boolean onlyNew) {
+        List<Object> open =
+                mine.readable().stream().filter(key -> !searched.contains(key)).toList();
+        searches &= mine.records() > sliceSize && !(open.isEmpty() && mine.complete());
+        if (!searches) {
+            ownBefore = mine.readable();
+            return Set.of();
+        }
+        List<Object> gained =
+                open.stream().filter(key -> !ownBefore.contains(key)).toList();
+        Set<Object> slice = (onlyNew || !gained.isEmpty() ? gained : open)
+                .stream()
+                        .limit(Math.max(1, (long) sliceSize * mine.readable().size() / mine.records()))
+                        .collect(Collectors.toSet());
+        searched.addAll(slice);
+        return slice;
+    }
+}
