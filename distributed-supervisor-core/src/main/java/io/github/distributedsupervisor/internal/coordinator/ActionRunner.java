@@ -121,6 +121,10 @@ public final class ActionRunner {
         return waitingClaims.any();
     }
 
+    void dropWaitingClaims() {
+        waitingClaims.clear();
+    }
+
     void passivateIdle() {
         threads.control().execute(host.stops::passivateIdle);
     }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the partitions in which a node looks for the children of a lost node, when it has many records. A pass over
@@ -20,6 +21,7 @@ final class FailoverSearch {
     private Set<String> nodes = Set.of();
     private Set<Object> ownBefore = Set.of();
     private boolean searches;
+    private boolean mayClaim;
 
     /** @param sliceSize about so many records are read in one pass */
     FailoverSearch(int sliceSize) {
@@ -35,29 +37,38 @@ final class FailoverSearch {
      */
     record Partitions(Set<Object> readable, boolean complete, int records) {}
 
-    /** Begins a search when one of the nodes of the last call is no longer a member. */
-    void see(ClusterView view) {
-        if (!view.members().containsAll(nodes)) {
-            searches = true;
+    /**
+     * Begins a search when one of the nodes of the last call is no longer a member.
+     *
+     * @param newMayClaim whether this node may claim children. Before that, a search only counts them, and is then
+     *     repeated
+     */
+    void see(ClusterView view, boolean newMayClaim) {
+        boolean lost = !view.members().containsAll(nodes);
+        if (lost || (newMayClaim && !mayClaim)) {
             searched.clear();
         }
+        searches |= lost;
+        mayClaim = newMayClaim;
         nodes = view.members().stream()
                 .filter(node -> view.stateOf(node) != NodeState.ABSENT)
                 .collect(Collectors.toSet());
     }
 
     /**
-     * The keys of the partitions to read in this pass. Empty when there is nothing to search now.
+     * Chooses the partitions for this pass.
      *
      * @param onlyNew whether to leave the partitions for later that this node had before the loss
+     * @return their keys; empty while the search waits until this node may claim; null when there is nothing to search
      */
+    @Nullable
     Set<Object> next(Partitions mine, boolean onlyNew) {
         List<Object> open =
                 mine.readable().stream().filter(key -> !searched.contains(key)).toList();
-        searches &= mine.records() > sliceSize && !(open.isEmpty() && mine.complete());
+        searches &= mine.records() > sliceSize && !(open.isEmpty() && mine.complete() && mayClaim);
         if (!searches) {
             ownBefore = mine.readable();
-            return Set.of();
+            return null;
         }
         List<Object> gained =
                 open.stream().filter(key -> !ownBefore.contains(key)).toList();
@@ -66,6 +77,11 @@ final class FailoverSearch {
                         .limit(Math.max(1, (long) sliceSize * mine.readable().size() / mine.records()))
                         .collect(Collectors.toSet());
         searched.addAll(slice);
-        return slice;
+        return slice.isEmpty() && mayClaim ? null : slice;
+    }
+
+    /** Called when a complete pass replaces the search. */
+    void end() {
+        searches = false;
     }
 }

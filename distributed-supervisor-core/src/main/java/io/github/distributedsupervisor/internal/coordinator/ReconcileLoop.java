@@ -55,6 +55,10 @@ public final class ReconcileLoop {
     /** About so many records are read at once. A million would take longer than a read may. */
     private static final int RECORDS_PER_READ = 100_000;
 
+    /** A failover puts off a complete pass for this time, or for a millisecond for each ten records. */
+    private static final long PUT_OFF_MILLIS = 5_000;
+
+    private static final int RECORDS_PER_MILLI = 10;
     private static final long GATHER_MILLIS = 10;
     private static final long RETRY_MILLIS = 100;
     private static final int SWEEPS_AHEAD = 2;
@@ -81,8 +85,14 @@ public final class ReconcileLoop {
     private volatile boolean news = true;
     private boolean sweep;
     private boolean underWay;
-    /** How many records the last pass has read, and more for each pass that has failed since. */
-    private int expectedRecords;
+    /** How many records the last complete pass has read. */
+    private int lastRecords;
+
+    /** How many complete passes have failed since. Each lets the next one read fewer records at once. */
+    private int failedReads;
+
+    /** When a failover first put off the next complete pass. */
+    private long putOffSince = Long.MAX_VALUE;
     /** When the last step of the pass began. */
     private long stepMillis;
 
@@ -234,33 +244,43 @@ public final class ReconcileLoop {
                 .partitions()
                 .keysWhere((partition, owner) -> before.self().equals(before.coordinatorOf(partition, owner)));
         storeRestore.check(mine, before.members(), sweeps, this::wake);
-        Set<Object> slice = sliceToSearch(before);
-        if (!slice.isEmpty()) {
-            compareUnhosted(slice);
-        } else if (runner.claimsWait()) {
-            over(); // the loop is woken when they are under way
-        } else {
+        int records = Math.max(lastRecords, host.count());
+        Set<Object> slice = sliceToSearch(before, records);
+        if (slice == null && !runner.claimsWait()) {
             readAll(mine, sweeps);
+        } else if (hasPutOffTooLong(records)) {
+            search.end();
+            runner.dropWaitingClaims();
+            readAll(mine, sweeps);
+        } else if (slice != null) {
+            compareUnhosted(slice);
+        } else {
+            over(); // the loop is woken when no claim waits any more
         }
     }
 
-    private Set<Object> sliceToSearch(ClusterView view) {
-        search.see(view);
-        if (!context.guard().isClear(view.members())) {
-            return Set.of(); // no child can be claimed yet
-        }
+    /** A failover puts off complete passes only for some time, because other children may need a repair too. */
+    private boolean hasPutOffTooLong(int records) {
+        putOffSince = Math.min(putOffSince, time.millis());
+        return time.millis() - putOffSince > Math.max(PUT_OFF_MILLIS, records / RECORDS_PER_MILLI);
+    }
+
+    private @Nullable Set<Object> sliceToSearch(ClusterView view, int records) {
+        search.see(view, context.guard().isClear(view.members()));
         PartitionTable partitions = directory.partitions();
         FailoverSearch.Partitions mine = new FailoverSearch.Partitions(
                 partitions.keysWhere((partition, owner) ->
                         view.alive(owner) && view.self().equals(view.coordinatorOf(partition, owner))),
                 partitions.keysWhere((partition, owner) -> !view.alive(owner)).isEmpty(),
-                Math.max(expectedRecords, host.count()));
+                records);
         return search.next(mine, runner.claimsWait());
     }
 
-    /** Decides only about the children of lost nodes in some partitions. The next pass follows at once. */
+    /** Decides only about the children of lost nodes in some partitions. */
     private void compareUnhosted(Set<Object> partitionKeys) {
-        wake();
+        if (!partitionKeys.isEmpty()) {
+            wake(); // for the next slice
+        }
         read(() -> registry.inPartitions(partitionKeys), records -> {
             List<ChildRecord> unhosted = records.stream()
                     .filter(record -> record.host() != null && !directory.isMember(record.host()))
@@ -275,12 +295,13 @@ public final class ReconcileLoop {
     }
 
     private void readAll(Set<Object> mine, boolean sweeps) {
+        putOffSince = Long.MAX_VALUE;
         String self = directory.self();
         List<LocalChild> children = host.snapshot();
-        int reads = 1 + expectedRecords / RECORDS_PER_READ;
-        expectedRecords += RECORDS_PER_READ;
+        int reads = 1 + lastRecords / RECORDS_PER_READ + failedReads++;
         readPartitions(new ArrayList<>(mine), 1 + mine.size() / reads, new ArrayList<>(), coordinated -> {
-            expectedRecords = coordinated.size();
+            lastRecords = coordinated.size();
+            failedReads = 0;
             quiet.read(
                     coordinated,
                     time.epochMillis() + restMillis(),

@@ -58,6 +58,10 @@ final class WaitingClaims {
         return !waiting.isEmpty();
     }
 
+    synchronized void clear() {
+        waiting.clear();
+    }
+
     private void next() {
         while (any() && childrenUnderWay() <= sliceSize) {
             Slice slice = waiting.remove();

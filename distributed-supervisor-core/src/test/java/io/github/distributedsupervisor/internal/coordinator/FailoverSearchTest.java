@@ -18,11 +18,12 @@ class FailoverSearchTest {
     private static final Set<Object> ALL = Set.of("old-1", "old-2", "new-1", "new-2");
 
     private final FailoverSearch search = new FailoverSearch(SLICE);
+    private boolean mayClaim = true;
 
     @BeforeEach
     void seeTwoNodes() {
         see(Map.of("a", NodeState.READY, "b", NodeState.READY));
-        assertThat(next(OLD, true, false)).isEmpty();
+        assertThat(next(OLD, true, false)).isNull();
     }
 
     @Test
@@ -31,7 +32,7 @@ class FailoverSearchTest {
 
         assertThat(List.of(only(ALL), only(ALL))).containsOnly("new-1", "new-2");
         assertThat(List.of(only(ALL), only(ALL))).containsOnlyOnceElementsOf(OLD);
-        assertThat(next(ALL, true, false)).isEmpty();
+        assertThat(next(ALL, true, false)).isNull();
     }
 
     @Test
@@ -40,7 +41,7 @@ class FailoverSearchTest {
         next(OLD, false, false);
         next(OLD, false, false);
 
-        assertThat(next(OLD, false, false)).isEmpty();
+        assertThat(next(OLD, false, false)).isNull();
         assertThat(only(ALL)).isIn("new-1", "new-2");
     }
 
@@ -48,8 +49,21 @@ class FailoverSearchTest {
     void oldPartitionsWaitWhileClaimsWait() {
         loseNode();
 
-        assertThat(next(OLD, true, true)).isEmpty();
+        assertThat(next(OLD, true, true)).isNull();
         assertThat(only(OLD)).isIn(OLD);
+    }
+
+    @Test
+    void searchIsRepeatedWhenClaimsAreAllowed() {
+        mayClaim = false;
+        loseNode();
+        ALL.forEach(key -> only(ALL));
+        assertThat(next(ALL, true, false)).isEmpty();
+
+        mayClaim = true;
+        loseNode();
+
+        assertThat(only(ALL)).isIn("new-1", "new-2");
     }
 
     @Test
@@ -57,7 +71,7 @@ class FailoverSearchTest {
         loseNode();
 
         assertThat(search.next(new FailoverSearch.Partitions(ALL, true, SLICE), false))
-                .isEmpty();
+                .isNull();
     }
 
     @Test
@@ -65,7 +79,7 @@ class FailoverSearchTest {
         see(Map.of("a", NodeState.READY, "b", NodeState.ABSENT));
         loseNode();
 
-        assertThat(next(ALL, true, false)).isEmpty();
+        assertThat(next(ALL, true, false)).isNull();
     }
 
     private void loseNode() {
@@ -73,8 +87,10 @@ class FailoverSearchTest {
     }
 
     private void see(Map<String, NodeState> states) {
-        search.see(new ClusterView(
-                "a", states.keySet(), states, name -> "a", 0, Map.of(), PartitionOwnerPlacement.INSTANCE));
+        search.see(
+                new ClusterView(
+                        "a", states.keySet(), states, name -> "a", 0, Map.of(), PartitionOwnerPlacement.INSTANCE),
+                mayClaim);
     }
 
     private Object only(Set<Object> readable) {
