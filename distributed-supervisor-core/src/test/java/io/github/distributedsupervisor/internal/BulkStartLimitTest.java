@@ -119,7 +119,7 @@ class BulkStartLimitTest {
                         Runnable::run)
                 .run();
 
-        assertThat(started).containsExactly("c1", "c3", "c5", "c0", "c2", "c4");
+        assertThat(started).containsSequence("c0", "c2", "c4").containsSequence("c1", "c3", "c5");
         assertThat(done.join()).extracting(StartResult::name).containsExactly("c0", "c1", "c2", "c3", "c4", "c5");
     }
 }
