@@ -91,7 +91,9 @@ public final class ChildCatalog {
         if (!listing.hostedOnly()) {
             elsewhere.collect(listing, incarnations);
         }
-
+        while (incarnations.size() > listing.limit()) {
+            incarnations.pollLastEntry();
+        }
         return incarnations;
     }
 }

@@ -6,19 +6,20 @@ import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An index of children. Each change also updates the counts, so no request has to count or copy all children. It is not
- * sorted, because that took a third of the time of a failover. Any thread; changes are made one at a time.
+ * An index of children, sorted by name. Each change also updates the counts, so no request has to count or copy all
+ * children. Any thread; changes are made one at a time.
  */
 final class ChildIndex {
 
-    private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
+    private final ConcurrentNavigableMap<String, Entry> entries = new ConcurrentSkipListMap<>();
     private final ConcurrentMap<Kind, AtomicLong> counts = new ConcurrentHashMap<>();
 
     /** The data of one child. */
@@ -80,30 +81,37 @@ final class ChildIndex {
                     .mapToLong(each -> each.getValue().get())
                     .sum();
         }
-        return entries.entrySet().stream().filter(each -> fits(listing, each)).count();
+        long total = 0;
+        for (Map.Entry<String, Entry> each :
+                entries.tailMap(listing.prefix(), true).entrySet()) {
+            if (!each.getKey().startsWith(listing.prefix())) {
+                break;
+            }
+            if (fits(listing, each)) {
+                total++;
+            }
+        }
+        return total;
     }
 
-    /** Adds the matching children, and keeps only the first ones, up to the limit of the listing. */
-    void collect(Listing listing, NavigableMap<String, Long> incarnations) {
-        for (Map.Entry<String, Entry> each : entries.entrySet()) {
-            if (isOnPage(each.getKey(), listing, incarnations) && fits(listing, each)) {
+    /** Adds the first matching children, up to the limit of the listing. */
+    void collect(Listing listing, Map<String, Long> incarnations) {
+        boolean begun = listing.after().compareTo(listing.prefix()) >= 0;
+        int left = listing.limit();
+        for (Map.Entry<String, Entry> each : entries.tailMap(begun ? listing.after() : listing.prefix(), !begun)
+                .entrySet()) {
+            if (left == 0 || !each.getKey().startsWith(listing.prefix())) {
+                return;
+            }
+            if (fits(listing, each)) {
                 incarnations.put(each.getKey(), each.getValue().incarnation());
-                if (incarnations.size() > listing.limit()) {
-                    incarnations.pollLastEntry();
-                }
+                left--;
             }
         }
     }
 
-    private static boolean isOnPage(String name, Listing listing, NavigableMap<String, Long> page) {
-        boolean full = !page.isEmpty() && page.size() >= listing.limit();
-        return name.compareTo(listing.after()) > 0 && !(full && name.compareTo(page.lastKey()) > 0);
-    }
-
     private static boolean fits(Listing listing, Map.Entry<String, Entry> each) {
         Entry entry = each.getValue();
-        return listing.fits(entry.type(), entry.status())
-                && each.getKey().startsWith(listing.prefix())
-                && each.getKey().contains(listing.contains());
+        return listing.fits(entry.type(), entry.status()) && each.getKey().contains(listing.contains());
     }
 }
