@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.OutOfMemoryHandlerHelper;
@@ -11,6 +14,7 @@ import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.jet.impl.util.Util;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 @Tag("slow")
 class CrashedNodeTest {
@@ -53,6 +58,24 @@ class CrashedNodeTest {
             for (int i = 0; i < COUNT; i++) {
                 assertThat(cluster.first().whereis("counter-" + i)).isPresent();
             }
+        }
+    }
+
+    @Test
+    void crashWithoutBackupsLogsLostRecords() {
+        Logger logger = (Logger) LoggerFactory.getLogger(HazelcastEvents.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        try (TestCluster cluster = TestCluster.of(2, builder -> builder.backupCount(0))) {
+            cluster.nodes.remove(1).crash();
+
+            await().untilAsserted(() -> assertThat(log.list)
+                    .anySatisfy(event ->
+                            assertThat(event.getFormattedMessage()).contains("partitions are lost", "backup-count")));
+        } finally {
+            logger.detachAppender(log);
         }
     }
 

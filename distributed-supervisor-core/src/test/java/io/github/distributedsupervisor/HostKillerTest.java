@@ -37,6 +37,7 @@ class HostKillerTest {
 
     private void startNodesAndCounters(int nodes, int counters) {
         cluster = new TestCluster(builder -> builder.childType(HostKillerChild.class)
+                .backupCount(3) // three nodes may crash before Hazelcast has replaced any backup
                 .listener(new SupervisorListener() {
                     @Override
                     public void childQuarantined(ChildId id, String type, List<ChildFailure> failures) {

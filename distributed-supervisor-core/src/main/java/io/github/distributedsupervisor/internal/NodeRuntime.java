@@ -98,12 +98,7 @@ final class NodeRuntime {
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                hazelcastEvents = new HazelcastEvents(
-                        context.hazelcast(),
-                        node.loop::wake,
-                        directory::askNewMembers,
-                        context.registry()::memberLeft,
-                        context.threads().scheduler());
+                hazelcastEvents = new HazelcastEvents(context, node.loop::wake);
             }
             boolean takesChildren = takesChildren();
             if (!takesChildren) {

@@ -6,51 +6,53 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.partition.MigrationListener;
 import com.hazelcast.partition.MigrationState;
+import com.hazelcast.partition.PartitionLostEvent;
+import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
 import io.github.distributedsupervisor.internal.transport.PartitionRepair;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Listens to events of Hazelcast. They only start the next comparison of records and members earlier. When a member has
- * left, this class also shortens the repair of the partitions and frees memory.
+ * left, this class also shortens the repair of the partitions and frees memory. It logs an error when records are lost.
  */
-public final class HazelcastEvents implements MembershipListener, MigrationListener {
+public final class HazelcastEvents implements MembershipListener, MigrationListener, PartitionLostListener {
 
+    private static final Logger LOG = LoggerFactory.getLogger(HazelcastEvents.class);
     private static final long REPAIR_STEP_MILLIS = 100;
     private static final int REPAIR_STEPS = 50;
+    /** Hazelcast sends one event for each lost partition. The events of this time are logged together. */
+    private static final long GATHER_MILLIS = 500;
 
+    private final NodeContext context;
     private final HazelcastInstance hazelcast;
     private final Runnable wake;
-    private final Runnable memberJoined;
-    private final Runnable memberLeft;
     private final PartitionRepair repair;
-    private final ScheduledExecutorService scheduler;
+    private final AtomicInteger lostPartitions = new AtomicInteger();
     private final UUID membership;
     private final UUID migration;
+    private final UUID loss;
 
-    public HazelcastEvents(
-            HazelcastInstance hazelcast,
-            Runnable wake,
-            Runnable memberJoined,
-            Runnable memberLeft,
-            ScheduledExecutorService scheduler) {
-        this.hazelcast = hazelcast;
+    public HazelcastEvents(NodeContext context, Runnable wake) {
+        this.context = context;
+        this.hazelcast = context.hazelcast();
         this.wake = wake;
-        this.memberJoined = memberJoined;
-        this.memberLeft = memberLeft;
         this.repair = new PartitionRepair(hazelcast);
-        this.scheduler = scheduler;
         this.membership = hazelcast.getCluster().addMembershipListener(this);
         this.migration = hazelcast.getPartitionService().addMigrationListener(this);
+        this.loss = hazelcast.getPartitionService().addPartitionLostListener(this);
     }
 
     public void close() {
         try {
             hazelcast.getCluster().removeMembershipListener(membership);
             hazelcast.getPartitionService().removeMigrationListener(migration);
+            hazelcast.getPartitionService().removePartitionLostListener(loss);
         } catch (HazelcastInstanceNotActiveException e) {
             return; // Hazelcast has stopped, so there are no more events
         }
@@ -58,28 +60,42 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     @Override
     public void memberAdded(MembershipEvent event) {
-        scheduler.execute(memberJoined);
+        after(0, context.directory()::askNewMembers);
         wake.run();
     }
 
     @Override
     public void memberRemoved(MembershipEvent event) {
         wake.run();
-        memberLeft.run();
+        context.registry().memberLeft();
         repair.forget(event.getMember().getUuid());
         hastenRepair(REPAIR_STEPS);
     }
 
     private void hastenRepair(int steps) {
+        after(REPAIR_STEP_MILLIS, () -> {
+            if (steps > 0 && repair.resumeMigrations()) {
+                hastenRepair(steps - 1);
+            }
+        });
+    }
+
+    @Override
+    public void partitionLost(PartitionLostEvent event) {
+        if (context.registry().losesRecordsWith(event.getLostBackupCount()) && lostPartitions.getAndIncrement() == 0) {
+            after(
+                    GATHER_MILLIS,
+                    () -> LOG.error(
+                            "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
+                                    + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
+                                    + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
+                            lostPartitions.getAndSet(0)));
+        }
+    }
+
+    private void after(long millis, Runnable action) {
         try {
-            scheduler.schedule(
-                    () -> {
-                        if (steps > 0 && repair.resumeMigrations()) {
-                            hastenRepair(steps - 1);
-                        }
-                    },
-                    REPAIR_STEP_MILLIS,
-                    TimeUnit.MILLISECONDS);
+            context.threads().scheduler().schedule(action, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             return; // the supervisor is closed
         }

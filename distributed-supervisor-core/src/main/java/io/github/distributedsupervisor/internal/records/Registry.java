@@ -32,6 +32,7 @@ public class Registry implements Records {
     private final Executor executor;
     private final GridRecords grid;
     private final ManyRecords all;
+    private final int backups;
     private final RegistryMap.Changes changes;
     private long changesTaken;
 
@@ -76,6 +77,7 @@ public class Registry implements Records {
         HazelcastInstance hazelcast = place.hazelcast();
         ChildStore store = place.store();
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), store != null);
+        this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
         String node = hazelcast.getCluster().getLocalMember().getAddress().toString();
         this.stored =
@@ -92,6 +94,11 @@ public class Registry implements Records {
      */
     public void memberLeft() {
         grid.memberLeft();
+    }
+
+    /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
+    public boolean losesRecordsWith(int lostBackups) {
+        return lostBackups >= backups && !isStored();
     }
 
     /** Reads a record, which may be a tombstone. */

@@ -27,7 +27,7 @@ public final class RegistryMap {
 
     static IMap<String, RecordValue> open(
             HazelcastInstance hazelcast, String supervisor, int backupCount, boolean stored) {
-        String mapName = supervisor + ".children";
+        String mapName = nameOf(supervisor);
         Config config = hazelcast.getConfig();
         MapConfig configured = config.findMapConfig(mapName);
         if (configured.getName().equals(mapName)) {
@@ -46,6 +46,15 @@ public final class RegistryMap {
             refuseLossy(mapName, config.findMapConfig(mapName), backupCount);
         }
         return hazelcast.getMap(mapName);
+    }
+
+    private static String nameOf(String supervisor) {
+        return supervisor + ".children";
+    }
+
+    /** How many backups the open map has. The application may have configured more than {@code backup-count}. */
+    static int backups(HazelcastInstance hazelcast, String supervisor) {
+        return hazelcast.getConfig().findMapConfig(nameOf(supervisor)).getTotalBackupCount();
     }
 
     /** Notes the change of a record that this member owns. Called on partition threads. */
