@@ -19,6 +19,7 @@ import java.util.Set;
 abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
 
     private static final int FAILOVER_SLICE = 1_024;
+    private static final int DIRECT_NODES = 8;
 
     /** How long a call waits for its answer when it has no timeout of its own. */
     public static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -115,6 +116,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
                 lease,
                 historySize,
                 FAILOVER_SLICE,
+                DIRECT_NODES,
                 eventsSuppressed);
     }
 

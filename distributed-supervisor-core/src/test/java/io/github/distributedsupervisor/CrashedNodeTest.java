@@ -16,6 +16,8 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +60,21 @@ class CrashedNodeTest {
             for (int i = 0; i < COUNT; i++) {
                 assertThat(cluster.first().whereis("counter-" + i)).isPresent();
             }
+        }
+    }
+
+    @Test
+    void largeClusterSurvivesCrashOfItsRelay() {
+        try (TestCluster cluster = TestCluster.of(9, builder -> builder.quorum(Quorum.majority()))) {
+            cluster.startCounters(COUNT);
+            // longer than a lease, so that only the relay can have renewed it
+            await().pollDelay(Duration.ofSeconds(6)).until(cluster::allRunning);
+            TestCluster.Node relay = Collections.min(cluster.nodes, Comparator.comparing(TestCluster.Node::id));
+
+            cluster.nodes.remove(relay);
+            relay.crash();
+
+            await().until(() -> cluster.children().size() == COUNT && cluster.allRunning());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal;
 
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -84,6 +85,8 @@ public class NodeParts {
         this.drain = new Drain(context, host, unsaved, loop::wake);
         OperatorRequests operators = new OperatorRequests(context, host, records, coordinator);
         this.queries = new ChildQueries(context, host, types, differences);
+        this.leaseThread = threads.ownThread("lease");
+        LeaseRelay relay = new LeaseRelay(context, leaseThread);
         this.requests = new RequestHandler(
                 host,
                 coordinator,
@@ -96,6 +99,7 @@ public class NodeParts {
                 undrainAsAsked,
                 directory,
                 guard,
+                relay,
                 open);
         Runnable stopChildren = () -> threads.control().execute(() -> {
             runner.expectAgain(host.snapshot());
@@ -106,8 +110,8 @@ public class NodeParts {
             loop.wake();
             threads.control().execute(unsaved::settle);
         };
-        this.leaseThread = threads.ownThread("lease");
-        this.keeper = new LeaseKeeper(context, stopChildren, letChildrenRun, leaseThread);
+
+        this.keeper = new LeaseKeeper(context, relay, stopChildren, letChildrenRun, leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         runner.wakes(loop::wake);
         coordinator.onMissingRecord(loop::wake);

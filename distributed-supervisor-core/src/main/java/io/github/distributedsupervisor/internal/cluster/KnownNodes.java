@@ -30,6 +30,8 @@ final class KnownNodes {
     /** The member keeps the last version, so that a supervisor that is built again announces greater ones. */
     private static final String LAST_VERSION = KnownNodes.class.getName() + ".version";
 
+    private static final int NOT_ANNOUNCED = -1;
+
     private final HazelcastInstance hazelcast;
     private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
@@ -43,6 +45,9 @@ final class KnownNodes {
     private final ConcurrentMap<String, Integer> placed = new ConcurrentHashMap<>();
     private volatile NodeState state = NodeState.ABSENT;
     private volatile long version;
+    /** The number of children that all other nodes have got from this one. */
+    private volatile int announcedChildren;
+
     private volatile IntSupplier children = () -> 0;
     private volatile BooleanSupplier hangs = () -> false;
 
@@ -106,11 +111,15 @@ final class KnownNodes {
 
     synchronized Announcement own() {
         Member local = local();
+        int count = children.getAsInt();
+        if (count != announcedChildren) {
+            announceAgain(); // perhaps only some nodes get this number
+        }
         return new Announcement(
                 self(),
                 identity.nameOf(local),
                 state(),
-                children.getAsInt(),
+                count,
                 settings,
                 version,
                 guard.electorate(),
@@ -172,6 +181,7 @@ final class KnownNodes {
      */
     Set<String> retain(Set<String> members) {
         withoutSupervisor.retainAll(members);
+        placed.keySet().retainAll(members);
         Set<String> gone = new HashSet<>(others.keySet());
         gone.removeAll(members);
         gone.removeIf(node -> others.remove(node) == null);
@@ -185,9 +195,35 @@ final class KnownNodes {
         placed.merge(node, count, Integer::sum);
     }
 
-    /** Called before this node announces its own number of children. */
-    void counted() {
+    /** Returns the announcement that this node is about to send to all. */
+    synchronized Announcement announce() {
         placed.remove(self());
+        Announcement own = own();
+        announcedChildren = own.children();
+        return own;
+    }
+
+    void announceAgain() {
+        announcedChildren = NOT_ANNOUNCED;
+    }
+
+    /** Whether the others have this node's number of children, and this node waits for none of their numbers. */
+    boolean countsAreAnnounced() {
+        return announcedChildren == children.getAsInt() && placed.isEmpty();
+    }
+
+    @Nullable
+    Roster roster() {
+        List<Announcement> nodes = new ArrayList<>();
+        for (String member : partitions.members()) {
+            Announcement announcement = of(member);
+            if (announcement != null && announcement.state() != NodeState.ABSENT) {
+                nodes.add(announcement);
+            } else if (member.equals(self()) || (announcement == null && !isNoneAt(member))) {
+                return null;
+            }
+        }
+        return Roster.of(nodes, guard.electorate());
     }
 
     boolean isReady(String node) {

@@ -36,11 +36,6 @@ public final class LeaseKeeper {
     static final int ROUNDS_PER_LEASE = 4;
     private static final long EAGER_MILLIS = 50;
 
-    /** Up to this number of members, a node without a lease asks the others in each turn. */
-    private static final int FEW_MEMBERS = 5;
-
-    private static final long PAUSE_PER_MEMBER_MILLIS = 10;
-
     private final NodeDirectory directory;
     private final Transport transport;
     private final QuorumGuard guard;
@@ -55,6 +50,8 @@ public final class LeaseKeeper {
     private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
     private final Object lock = new Object();
     private final FormerPeers formerPeers;
+    private final LeaseRelay relay;
+    private final LeaseRetries retries;
 
     private volatile long refusedAtNanos;
     private volatile boolean refused;
@@ -63,7 +60,7 @@ public final class LeaseKeeper {
 
     private final AtomicBoolean queued = new AtomicBoolean();
     private boolean soon;
-    private long askedAgainMillis = Long.MIN_VALUE / 2;
+    private Set<String> lastConfirmedBy = Set.of();
     private volatile boolean suspended;
     private volatile boolean started;
     private volatile boolean closed;
@@ -88,14 +85,17 @@ public final class LeaseKeeper {
      *
      * @param onLost stops the children of this node, because other nodes may run them
      * @param onHeld lets the children of this node run, again or for the first time
-     * @param thread used only by this class
+     * @param thread used only by this class and the relay
      */
-    public LeaseKeeper(NodeContext context, Runnable onLost, Runnable onHeld, ScheduledExecutorService thread) {
+    public LeaseKeeper(
+            NodeContext context, LeaseRelay relay, Runnable onLost, Runnable onHeld, ScheduledExecutorService thread) {
         Duration length = context.settings().lease();
         this.directory = context.directory();
         this.transport = context.transport();
         this.guard = context.guard();
         this.formerPeers = new FormerPeers(transport);
+        this.relay = relay;
+        this.retries = new LeaseRetries(context.settings());
         this.lease = guard.lease();
         this.time = lease.time();
         this.periodMillis = Math.max(1, length.toMillis() / ROUNDS_PER_LEASE);
@@ -129,6 +129,7 @@ public final class LeaseKeeper {
         formerPeers.forgetAllBut(Set.of());
         failConfirmations(new TimeoutException("this node has joined another cluster"));
         suspended = false;
+        retries.endPause();
         turnNow();
     }
 
@@ -249,14 +250,24 @@ public final class LeaseKeeper {
         if (!guard.quorum().isOn() && !refusedLately()) {
             confirmed(asked);
         }
-        Set<String> present = ask(asked);
+        Set<String> present = ask(asked, awaitsConfirmation());
         if (lease.holds()) { // else this process was paused, and the missing nodes may have removed it
             formerPeers.forgetAllBut(present);
         }
     }
 
-    /** Asks all nodes, and returns them. The lease is renewed as soon as enough of them have confirmed it. */
-    private Set<String> ask(Lease.Moment asked) {
+    private boolean awaitsConfirmation() {
+        synchronized (lock) {
+            return !confirmations.isEmpty();
+        }
+    }
+
+    /**
+     * Asks all nodes, and returns them. The lease is renewed as soon as enough of them have confirmed it.
+     *
+     * @param urgent whether somebody waits for the answers; the relay would delay them
+     */
+    private Set<String> ask(Lease.Moment asked, boolean urgent) {
         directory.askNewMembers(); // a member may not have known this node when it was asked for the first time
         Map<String, Address> peers = directory.electorate();
         Round round =
@@ -264,6 +275,10 @@ public final class LeaseKeeper {
         boolean mayRun = directory.state() != NodeState.ABSENT;
         if (mayRun && !guard.mayBeLeftBehind()) {
             count(directory.self(), round);
+        }
+        lastConfirmedBy = round.confirmedBy();
+        if (relay.ask(urgent, nodes -> isEnough(nodes, round))) {
+            return peers.keySet();
         }
         NodeRequest request = NodeRequest.lease(directory.own());
         peers.forEach((peer, address) -> transport
@@ -284,6 +299,11 @@ public final class LeaseKeeper {
         return peers.keySet();
     }
 
+    private boolean isEnough(List<String> confirmedBy, Round round) {
+        confirmedBy.forEach(node -> count(node, round));
+        return round.over().get() || !guard.quorum().isOn();
+    }
+
     /** Counts a node that has confirmed the lease. */
     private void count(String node, Round round) {
         round.confirmedBy().add(node);
@@ -292,7 +312,7 @@ public final class LeaseKeeper {
                 && guard.quorum().isOn()
                 && round.over().compareAndSet(false, true)) {
             if (round.nodes().contains(directory.self())) { // else this node has joined another cluster since
-                guard.confirmedBy(round.nodes());
+                guard.confirmedBy(round.nodes(), round.asked());
             }
             confirmed(round.asked());
         }
@@ -356,16 +376,24 @@ public final class LeaseKeeper {
         }
     }
 
-    /**
-     * Asks in each turn while the children wait. When they are stopped, asks less often in a large cluster, because all
-     * nodes may have lost their leases in an overloaded network.
-     */
     private void askAgain(boolean outOfPatience) {
-        long pause = Math.min(
-                periodMillis, PAUSE_PER_MEMBER_MILLIS * (directory.members().size() - FEW_MEMBERS));
-        if (!outOfPatience || time.millis() - askedAgainMillis >= pause) {
-            askedAgainMillis = time.millis();
-            ask(lease.now());
+        if (retries.asksAll(directory.members().size(), time.millis())) {
+            ask(lease.now(), true);
+            return;
+        }
+        String peer =
+                outOfPatience ? null : retries.nextToTry(directory.electorate().keySet(), lastConfirmedBy);
+        if (peer != null) {
+            transport
+                    .control(peer, NodeRequest.lease(directory.own()))
+                    .thenAcceptAsync(
+                            reply -> {
+                                if (confirms(reply)) {
+                                    retries.endPause();
+                                    turnNow();
+                                }
+                            },
+                            Runnable::run);
         }
     }
 

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows which nodes run this supervisor, and in which state they are. Each node announces its changes to all members,
- * and repeats the announcement at each sweep. So nothing depends on a membership event.
+ * and repeats the announcement at its sweeps. So nothing depends on a membership event.
  *
  * <p>This class also tells {@link QuorumGuard} about the other nodes, so that both always use the same data.
  */
@@ -53,6 +53,8 @@ public class NodeDirectory {
     private final QuorumGuard guard;
     private final KnownNodes known;
     private final ClusterTime time;
+    private long repetitions;
+    private volatile boolean majorityAgrees;
     private volatile Runnable onChange = () -> {};
     private volatile Consumer<String> onEmptied = node -> {};
     private volatile Consumer<String> onGone = node -> {};
@@ -165,9 +167,28 @@ public class NodeDirectory {
 
     /** Announces this node to all members, and learns about them from their answers. */
     public CompletableFuture<@Nullable Void> exchange() {
-        known.counted();
-        Announcement own = own();
-        CompletableFuture<@Nullable Void> answered = tell(otherMembers(), NodeRequest.announce(own), this::learn);
+        return exchangeWith(otherMembers(), known.announce());
+    }
+
+    /**
+     * Like {@link #exchange}, for the sweeps. While a majority has the same {@link #roster} and the numbers of children
+     * are known, tells only one member, each time another.
+     */
+    public void repeatAnnouncement() {
+        if (majorityAgrees && known.countsAreAnnounced()) {
+            exchangeWith(otherMembers().skip(repetitions++ % members().size()).limit(1), own());
+        } else {
+            exchange();
+        }
+    }
+
+    /** Notes whether a majority had the same {@link #roster} as this one in its last lease round. */
+    void majorityAgrees(boolean agree) {
+        majorityAgrees = agree;
+    }
+
+    private CompletableFuture<@Nullable Void> exchangeWith(Stream<String> members, Announcement own) {
+        CompletableFuture<@Nullable Void> answered = tell(members, NodeRequest.announce(own), this::learn);
         prune();
         guard.remember(otherMembers().filter(this::mayTakePart).collect(Collectors.toSet()), partitions.members());
         announceUp(own);
@@ -226,6 +247,7 @@ public class NodeDirectory {
 
     private void learn(String member, @Nullable NodeReply reply) {
         if (reply == null) {
+            known.announceAgain();
             return;
         }
         Announcement announcement = reply.announcement();
@@ -362,6 +384,12 @@ public class NodeDirectory {
         guard.sees(present, silent, members);
         guard.remember(electorate.keySet(), members);
         return electorate;
+    }
+
+    /** Null unless this node takes part and all members have said whether they do. */
+    @Nullable
+    Roster roster() {
+        return known.roster();
     }
 
     /** The cluster as this node sees it now. */

@@ -53,6 +53,7 @@ public class QuorumGuard {
 
     private final LastQuorum lastQuorum = new LastQuorum();
 
+    private long lastQuorumNanos;
     private boolean informed;
     private boolean clear;
     private volatile Set<String> present = Set.of();
@@ -69,6 +70,7 @@ public class QuorumGuard {
         this.holdMillis = holdOf(length).toMillis();
         this.time = time;
         this.lease = lease;
+        this.lastQuorumNanos = time.nanos();
     }
 
     /** How long a node may still run children after its lease was last confirmed: the lease and a margin. */
@@ -322,10 +324,14 @@ public class QuorumGuard {
      * Called when a quorum has confirmed the lease of this node.
      *
      * @param nodes the nodes that were connected when this node asked
+     * @param asked when it asked; late answers to an earlier question must not replace the nodes of a later one
      */
-    synchronized void confirmedBy(Set<String> nodes) {
-        lastQuorum.confirmed(nodes);
-        electorate.departed().keySet().forEach(lastQuorum::left);
+    synchronized void confirmedBy(Set<String> nodes, Lease.Moment asked) {
+        if (asked.nanos() - lastQuorumNanos >= 0) {
+            lastQuorumNanos = asked.nanos();
+            lastQuorum.confirmed(nodes);
+            electorate.departed().keySet().forEach(lastQuorum::left);
+        }
     }
 
     /** Whether a quorum has ever confirmed this node. */

@@ -24,6 +24,9 @@ final class QuietSweeps {
     /** While nothing changes, the next complete sweep comes one sweep later for each so many records. */
     static final int RECORDS_PER_SWEEP = 200;
 
+    /** A complete sweep asks all nodes. So in a large cluster it comes this many sweeps later for each node. */
+    static final int SWEEPS_PER_NODE = 3;
+
     private long mark;
     /** False from the start of a pass until {@link #foundInOrder}, so a complete pass follows one that has failed. */
     private boolean inOrder;
@@ -97,11 +100,11 @@ final class QuietSweeps {
     /**
      * Called with the records of a complete pass. With many records, the next one comes later, so that an idle node needs
      * the same processor time with any number of children. It still comes before a sleeping child has to wake.
-     *
+     * @param moreNodes by how many members the cluster exceeds {@code Settings.directNodes}
      * @param until the runs that are due before this time count as unsettled anyway; in epoch millis
      */
-    void read(List<ChildRecord> all, long until, long sweepMillis) {
-        extra = wasSweep ? all.size() / RECORDS_PER_SWEEP : 0;
+    void read(List<ChildRecord> all, int moreNodes, long until, long sweepMillis) {
+        extra = wasSweep ? Math.max(all.size() / RECORDS_PER_SWEEP, moreNodes * SWEEPS_PER_NODE) : 0;
         for (ChildRecord record : all) {
             PlannedRun run = record.phase() == Phase.PASSIVE ? RunPlanner.first(record.spec()) : null;
             if (run != null) { // half of the time, because sweeps can be late

@@ -188,7 +188,7 @@ public final class ReconcileLoop {
         open.answerIfControlHangs();
         directory.prune();
         if (sweeps) {
-            directory.exchange();
+            directory.repeatAnnouncement();
             host.lookForStuckChildren();
         }
         if (context.guard().holds()) {
@@ -304,6 +304,7 @@ public final class ReconcileLoop {
             failedReads = 0;
             quiet.read(
                     coordinated,
+                    Math.max(0, directory.members().size() - settings.directNodes()),
                     time.epochMillis() + restMillis(),
                     settings.sweepInterval().toMillis());
             storeRestore.retryUnreadable(coordinated, sweeps, this::wake);

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
@@ -32,6 +33,7 @@ public record RequestHandler(
         Consumer<Consumer<NodeReply>> undrain,
         NodeDirectory directory,
         QuorumGuard guard,
+        LeaseRelay relay,
         OpenRequests open)
         implements Receiver {
 
@@ -67,6 +69,8 @@ public record RequestHandler(
     private boolean answerAtOnce(NodeRequest request, Consumer<NodeReply> replyTo) {
         switch (request.kind()) {
             case LEASE -> confirmLease(Objects.requireNonNull(request.announcement()), replyTo);
+            case RELAY_LEASE -> relay.relay(request, replyTo);
+            case BULLETIN -> replyTo.accept(relay.confirm(request));
             case ASK_TAKEOVER -> {
                 long hold = guard.giveUp(request.members());
                 replyTo.accept(NodeReply.collected(runner.running(request.numbers()), hold));
@@ -166,8 +170,17 @@ public record RequestHandler(
                         replyTo);
             case DRAIN -> drain.accept(replyTo);
             case UNDRAIN -> undrain.accept(replyTo);
-            case LEASE, ASK_TAKEOVER, COMPARE, ANNOUNCE, TERMINATING, LIST, COUNT, INSPECT, IF_LOST ->
-                throw new IllegalStateException("answered on another thread");
+            case LEASE,
+                    RELAY_LEASE,
+                    BULLETIN,
+                    ASK_TAKEOVER,
+                    COMPARE,
+                    ANNOUNCE,
+                    TERMINATING,
+                    LIST,
+                    COUNT,
+                    INSPECT,
+                    IF_LOST -> throw new IllegalStateException("answered on another thread");
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
  * The settings of a supervisor. The builder has checked them.
  *
  * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
+ * @param directNodes up to this number of members, each node asks all others for its lease
  */
 public record Settings(
         Duration callTimeout,
@@ -36,6 +37,7 @@ public record Settings(
         Duration lease,
         int historySize,
         int failoverSlice,
+        int directNodes,
         boolean eventsSuppressed) {
 
     public Settings {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param number an incarnation or a total number; in answers to ASK_TAKEOVER the milliseconds to wait; in answers to
  *     COUNT the load of the process; in answers to LEASE 1 if a quorum has ever confirmed the node that replies;
  *     otherwise 0
- * @param text a readable reason
+ * @param text a readable reason; in answers to RELAY_LEASE the nodes that have confirmed the lease
  * @param failure the exception of a child that did not start
  * @param incarnations incarnations by the names of children; other numbers in answers to COUNT, INSPECT and IF_LOST
  * @param announcement the state of the node that replies
@@ -102,6 +102,10 @@ public record NodeReply(
      */
     public static NodeReply notConfirmed(boolean confirmedBefore) {
         return new NodeReply(Status.NONE, confirmedBefore ? 1 : 0, null, null, Map.of(), null);
+    }
+
+    public static NodeReply relayed(Announcement announcement, String confirmedBy) {
+        return new NodeReply(Status.OK, 0, confirmedBy, null, Map.of(), announcement);
     }
 
     public static NodeReply announced(Announcement announcement) {

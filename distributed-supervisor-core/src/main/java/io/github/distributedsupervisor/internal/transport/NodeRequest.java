@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * A request from the supervisor of one node to that of another. All requests are idempotent and can be repeated.
  *
  * @param kind the kind of request
- * @param name the name of the child; in TERMINATING the reason; empty if there is none
+ * @param name the name of the child; in TERMINATING the reason; in BULLETIN the nodes that ask; empty if there is none
  * @param number an incarnation; 0 for any; in RUN_NOW the time of the request in epoch millis
  * @param node the id of a node; in RUN_NOW the name of the schedule or reminder; in ASK_TAKEOVER the ids of all members
  *     that the sender sees, separated by spaces
  * @param id the id of the start request that created the child. It stays the same when the child restarts or moves, but
- *     a later child with the same name has another id
+ *     a later child with the same name has another id. In RELAY_LEASE and BULLETIN the digest of the nodes that the sender knows
  * @param spec the child to start
  * @param numbers a number for each child, by name: its incarnation; in TERMINATING the ordinal of its status; in CLAIM
  *     the ordinal of the reason
@@ -120,7 +120,11 @@ public record NodeRequest(
         /** To a coordinator, which forwards it to the host: end a PAUSE. */
         RESUME,
         /** To a node that was drained: take children and partitions again. */
-        UNDRAIN
+        UNDRAIN,
+        /** To the relay of a large cluster: put my LEASE request into your next BULLETIN. */
+        RELAY_LEASE,
+        /** To all, from the relay: these nodes ask for their leases. */
+        BULLETIN
     }
 
     public static NodeRequest about(Kind kind, String name, long number) {
@@ -200,6 +204,14 @@ public record NodeRequest(
 
     public static NodeRequest lease(Announcement announcement) {
         return new NodeRequest(Kind.LEASE, "", 0, null, null, null, Map.of(), announcement);
+    }
+
+    public static NodeRequest relayLease(Announcement announcement, UUID digest) {
+        return new NodeRequest(Kind.RELAY_LEASE, "", 0, null, digest, null, Map.of(), announcement);
+    }
+
+    public static NodeRequest bulletin(String senders, UUID digest) {
+        return about(Kind.BULLETIN, senders, 0, digest);
     }
 
     public static NodeRequest mergeState(String name, byte[] state, byte @Nullable [] common) {

@@ -250,7 +250,7 @@ class QuorumGuardTest {
 
     private void loseMajority() {
         see("a", "b", "c");
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
         see("a");
     }
 
@@ -265,6 +265,18 @@ class QuorumGuardTest {
 
         assertThat(guard.confirm("d")).isFalse();
         assertThat(guard.shortage()).contains("2 nodes were lost at the same time");
+    }
+
+    @Test
+    void lateAnswersDoNotReplaceLastQuorum() {
+        Lease.Moment earlier = guard.lease().now();
+        clocks.pass(1);
+        loseMajority();
+
+        guard.confirmedBy(Set.of("a", "b"), earlier);
+        see("a", "d");
+
+        assertThat(guard.confirm("d")).isFalse();
     }
 
     @Test
@@ -283,7 +295,7 @@ class QuorumGuardTest {
         see("a", "d", "e");
         assertThat(guard.confirm("d")).isFalse();
 
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
         assertThat(guard.confirm("d")).isTrue();
     }
 
@@ -303,7 +315,7 @@ class QuorumGuardTest {
     @Test
     void gracefulDeparturesDoNotStopLeaseConfirmation() {
         see("a", "b", "c");
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
         guard.left("b", 1);
         guard.left("c", 1);
         see("a", "d");
@@ -314,7 +326,7 @@ class QuorumGuardTest {
     @Test
     void lossBetweenTwoRoundsStopsLeaseConfirmation() {
         see("a", "b", "c");
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
 
         assertThat(guard.confirm("d", NodeState.READY, Set.of("a", "d"))).isFalse();
     }
@@ -322,7 +334,7 @@ class QuorumGuardTest {
     @Test
     void lossOfFewerNodesCausesNoDoubt() {
         see("a", "b", "c");
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
         see("a", "b", "d");
 
         assertThat(guard.confirm("d")).isTrue();
@@ -365,7 +377,7 @@ class QuorumGuardTest {
     @Test
     void returningNodeDoesNotRaiseQuorum() {
         see("a", "b", "c", "d");
-        guard.confirmedBy(guard.present());
+        guard.confirmedBy(guard.present(), guard.lease().now());
         see("a");
         guard.moved();
         guard.learn(new Electorate(3, Map.of("d2", 1L)), true); // d crashed, came back as d2 and left

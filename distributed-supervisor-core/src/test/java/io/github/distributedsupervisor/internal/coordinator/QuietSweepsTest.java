@@ -148,7 +148,7 @@ class QuietSweepsTest {
 
     private void readMany(int extraSweeps, ChildRecord record) {
         assertThat(sweep(NONE)).isNull();
-        sweeps.read(Collections.nCopies(extraSweeps * QuietSweeps.RECORDS_PER_SWEEP, record), 0, SWEEP_MILLIS);
+        sweeps.read(Collections.nCopies(extraSweeps * QuietSweeps.RECORDS_PER_SWEEP, record), 0, 0, SWEEP_MILLIS);
         sweeps.foundInOrder(NONE);
     }
 

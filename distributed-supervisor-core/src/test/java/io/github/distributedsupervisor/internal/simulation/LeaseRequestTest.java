@@ -115,58 +115,12 @@ class LeaseRequestTest {
         assertThat(node.transport().requests() - before).isLessThan(3 * millis);
     }
 
-    @Test
-    void largeClusterWithoutLeasesAsksLessOften() {
-        Simulation simulation = new Simulation(1, Set.of(), false);
-        int size = Integer.getInteger("simulation.nodes", 30);
-        List<SimulatedNode> nodes = startNodes(simulation, size);
-        SimulatedNode node = nodes.get(0);
-        int idle = requestsPerSecond(simulation, node);
-        assertThat(node.leaseIsOver()).isFalse();
-
-        nodes.forEach(from -> nodes.forEach(to -> simulation.network.cut(from, to)));
-        int withoutLease = requestsPerSecond(simulation, node);
-        assertThat(node.leaseIsOver()).isTrue();
-
-        System.out.println("SIMULATION nodes=" + size + " idle=" + idle + " without_lease=" + withoutLease);
-        assertThat(withoutLease).isLessThan(Math.max(200, 2 * idle));
-        simulation.network.heal();
-        simulation.runUntil(simulation.now() + Simulation.LEASE.toMillis());
-        assertThat(node.leaseIsOver()).isFalse();
-    }
-
-    @Test
-    void largeClusterAsksOftenWhileChildrenWait() {
-        Simulation simulation = new Simulation(1, Set.of(), false);
-        List<SimulatedNode> nodes = startNodes(simulation, 30);
-        SimulatedNode node = nodes.get(0);
-        simulation.runUntil(simulation.now() + 1_000);
-        nodes.forEach(other -> simulation.network.cut(node, other));
-        while (!node.leaseIsOver()) {
-            simulation.runUntil(simulation.now() + 1);
-        }
-        simulation.runUntil(simulation.now() + 20);
-
-        simulation.network.heal();
-        simulation.runUntil(simulation.now() + 100);
-
-        assertThat(node.leaseIsOver()).isFalse();
-    }
-
-    private static List<SimulatedNode> startNodes(Simulation simulation, int size) {
+    static List<SimulatedNode> startNodes(Simulation simulation, int size) {
         simulation.calmDown();
         List<SimulatedNode> nodes =
                 Stream.generate(simulation::newNode).limit(size).toList();
         Set<String> members = nodes.stream().map(SimulatedNode::id).collect(Collectors.toSet());
         nodes.forEach(each -> each.begin(members, allOwnedBy(nodes.get(0)), 1));
         return nodes;
-    }
-
-    /** Waits for the cluster to settle, then counts the requests of a node. */
-    private static int requestsPerSecond(Simulation simulation, SimulatedNode node) {
-        simulation.runUntil(simulation.now() + 6_000);
-        int before = node.transport().requests();
-        simulation.runUntil(simulation.now() + 2_000);
-        return (node.transport().requests() - before) / 2;
     }
 }

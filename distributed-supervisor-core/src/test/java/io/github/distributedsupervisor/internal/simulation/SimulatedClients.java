@@ -55,7 +55,7 @@ final class SimulatedClients {
 
     void begin(long until) {
         for (int i = 0; i < 4; i++) {
-            startAgainAndAgain("child-" + i, until);
+            startAgainAndAgain("child-" + i, simulation.fewChanges ? PATIENCE : until);
         }
         if (simulation.scenario.hasPoison()) {
             List<String> crowd = new ArrayList<>(simulation.names.subList(CHILDREN, simulation.names.size()));
@@ -82,7 +82,7 @@ final class SimulatedClients {
                 simulation.after(simulation.between(0, until), () -> wake(name));
             }
         }
-        startAndTerminate(IN_TURN, until);
+        startAndTerminate(IN_TURN, simulation.fewChanges ? 0 : until);
         simulation.after(
                 simulation.between(0, until),
                 () -> request(

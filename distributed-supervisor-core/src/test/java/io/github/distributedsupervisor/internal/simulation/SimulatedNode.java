@@ -47,7 +47,7 @@ final class SimulatedNode {
             SizeLimits.NONE,
             SimulatedClients.OFTEN);
 
-    private static Settings settings(Duration lease, int failoverSlice) {
+    private static Settings settings(Duration lease, boolean asIfLarge) {
         return new Settings(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
@@ -71,7 +71,8 @@ final class SimulatedNode {
                 Quorum.majority(),
                 lease,
                 0,
-                failoverSlice,
+                asIfLarge ? 1 : 1_024,
+                asIfLarge ? 1 : 8,
                 false);
     }
 
@@ -114,9 +115,9 @@ final class SimulatedNode {
 
     SimulatedNode(int number, Simulation simulation, SimulatedClock clock) {
         this.number = number;
-        this.lease = Simulation.LEASES.get(number % Simulation.LEASES.size());
+        this.lease = simulation.leases.get(number % simulation.leases.size());
         this.patience = QuorumGuard.marginOf(lease).toMillis();
-        Settings settings = settings(lease, simulation.failoverSlice);
+        Settings settings = settings(lease, simulation.asIfLarge);
         this.simulation = simulation;
         this.clock = clock;
         takeNewId();

@@ -167,7 +167,7 @@ final class SimulatedProcess implements RunningChild {
             node.after(duration, () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL));
             return;
         }
-        if (!simulation.calm() && simulation.chance(8)) {
+        if (!simulation.calm() && !simulation.fewChanges && simulation.chance(8)) {
             saveCheckpoint(handled);
         }
         node.after(duration + simulation.between(20, 300), this::handle);

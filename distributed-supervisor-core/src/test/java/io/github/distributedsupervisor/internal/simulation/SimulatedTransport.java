@@ -21,6 +21,7 @@ final class SimulatedTransport implements Transport {
     private final SimulatedNode node;
     private final Simulation simulation;
     private @Nullable Receiver receiver;
+    private Consumer<NodeRequest> watcher = request -> {};
     private int requests;
 
     SimulatedTransport(SimulatedNode node, Simulation simulation) {
@@ -31,6 +32,11 @@ final class SimulatedTransport implements Transport {
     /** How many requests this node has sent. */
     int requests() {
         return requests;
+    }
+
+    /** Shows the requests that this node sends from now on. */
+    void watch(Consumer<NodeRequest> newWatcher) {
+        watcher = newWatcher;
     }
 
     /** Handles a request to this node. */
@@ -46,7 +52,8 @@ final class SimulatedTransport implements Transport {
     @Override
     public CompletableFuture<NodeReply> control(String to, NodeRequest request) {
         requests++;
-        if (request.kind() == NodeRequest.Kind.LEASE) {
+        watcher.accept(request);
+        if (request.kind() == NodeRequest.Kind.LEASE || request.kind() == NodeRequest.Kind.RELAY_LEASE) {
             simulation.faults.asksForLease(node);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();

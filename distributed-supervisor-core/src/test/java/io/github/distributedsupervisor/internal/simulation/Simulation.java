@@ -21,13 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Simulation {
 
-    /** From these last three digits of the seed on, a failover is done in slices, as with many children. */
-    static final int SMALL_SLICES = 900;
+    /** From these last three digits of the seed on, leases go through a relay and a failover is done in slices. */
+    static final int AS_IF_LARGE = 850;
 
     static final Duration LEASE = Duration.ofSeconds(2);
     static final Duration LONGEST_LEASE = LEASE.multipliedBy(2);
-    /** The nodes have different leases, as in a rolling restart that changes the setting. */
-    static final List<Duration> LEASES = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
 
     static final long SWEEP = 2_000;
     static final long STABLE_AFTER = 1_000;
@@ -73,6 +71,9 @@ final class Simulation {
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
 
+    /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
+    List<Duration> leases = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
+
     final Random random;
     final SimulatedNetwork network;
     final SimulatedGrid grid;
@@ -95,7 +96,10 @@ final class Simulation {
     private final Map<String, Integer> crashes = new TreeMap<>();
     private long now = START;
     private long versions;
-    final int failoverSlice;
+    final boolean asIfLarge;
+    /** Whether few changes wait for a confirmation of the lease. Only then do most leases go through the relay. */
+    final boolean fewChanges;
+
     private boolean calm;
     private Violation broken;
 
@@ -103,7 +107,7 @@ final class Simulation {
     Simulation(long seed, Set<Mitigation> off, boolean traced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.slow = seed < 0;
-        this.failoverSlice = Math.abs(seed) % 1_000 >= SMALL_SLICES ? 1 : 1_024;
+        this.asIfLarge = Math.abs(seed) % 1_000 >= AS_IF_LARGE;
         this.scenario = Scenario.of(seed);
         this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
                 .mapToObj(i -> "child-" + i)
@@ -111,7 +115,11 @@ final class Simulation {
         this.store = scenario == Scenario.STORE || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
                 ? new MemoryStore()
                 : null;
-        this.idle = random.nextInt(4) == 0;
+        this.fewChanges = asIfLarge && random.nextInt(3) > 0;
+        this.idle = random.nextInt(4) == 0 || fewChanges;
+        if (fewChanges && random.nextBoolean()) {
+            leases = List.of(LEASE);
+        }
         this.off = off;
         this.traced = traced;
         this.network = new SimulatedNetwork(this);

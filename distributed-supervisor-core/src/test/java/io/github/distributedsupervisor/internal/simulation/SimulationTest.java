@@ -65,10 +65,10 @@ class SimulationTest {
     }
 
     @Test
-    void failoverInSlicesKeepsThePromises() {
+    void relayAndSlicesKeepThePromises() {
         assertThat(search(
-                        Simulation.SMALL_SLICES,
-                        Simulation.SMALL_SLICES + 20,
+                        Simulation.AS_IF_LARGE,
+                        Simulation.AS_IF_LARGE + 20,
                         1,
                         seed -> isBroken(seed, Set.of(), new LongAdder())))
                 .isEmpty();

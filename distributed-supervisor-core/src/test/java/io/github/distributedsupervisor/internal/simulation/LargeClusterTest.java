@@ -1,0 +1,211 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.decisions.Electorate;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** docs/performance.md shows how to run this with more nodes. */
+class LargeClusterTest {
+
+    private static final int LARGE = 20;
+    private static final long LEASE = Simulation.LEASE.toMillis();
+
+    private final Simulation simulation = new Simulation(1, Set.of(), false);
+    private List<SimulatedNode> nodes = List.of();
+
+    static IntStream sizes() {
+        return Stream.of(System.getProperty("simulation.nodes", "10,30").split(","))
+                .mapToInt(Integer::parseInt);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sizes")
+    void requestsOfEachNodeDoNotGrow(int size) {
+        start(size);
+
+        double idle = requestsPerSecond(60_000);
+        assertThatLeasesHold(nodes);
+        nodes.forEach(from -> nodes.forEach(to -> simulation.network.cut(from, to)));
+        double busiestSecond = IntStream.range(0, 4)
+                .mapToDouble(i -> requestsPerSecond(1_000))
+                .max()
+                .orElseThrow();
+        double withoutLease = requestsPerSecond(10_000);
+        assertThat(nodes).allMatch(SimulatedNode::leaseIsOver);
+        simulation.network.heal();
+        run(LEASE + 100);
+
+        System.out.printf(
+                Locale.ROOT,
+                "SIMULATION nodes=%d idle=%.1f busiest_second=%.0f without_lease=%.0f%n",
+                size,
+                idle,
+                busiestSecond,
+                withoutLease);
+        assertThat(idle).isLessThan(5.2);
+        assertThat(withoutLease).isLessThan(250);
+        assertThat(nodes).noneMatch(SimulatedNode::leaseIsOver);
+    }
+
+    @Test
+    void leasesHoldWhileRelayIsPaused() {
+        start(LARGE);
+
+        nodes.get(0).pause();
+
+        assertThatLeasesHold(nodes.subList(1, LARGE));
+    }
+
+    @Test
+    void relayOnSmallerSideRenewsNoLease() {
+        start(LARGE);
+        List<SimulatedNode> smaller = nodes.subList(0, LARGE / 2 - 1);
+        List<SimulatedNode> larger = nodes.subList(smaller.size(), LARGE);
+
+        smaller.forEach(from -> larger.forEach(to -> simulation.network.cut(from, to)));
+        run(LEASE + 100);
+
+        assertThat(smaller).allMatch(SimulatedNode::leaseIsOver);
+    }
+
+    /** The sender does not know yet that there are more nodes, so it would take too few for a majority. */
+    @Test
+    void nodeThatCountsMoreNodesRefusesBulletin() {
+        start(LARGE);
+        List<NodeRequest> bulletins = new ArrayList<>();
+        nodes.get(0).transport().watch(request -> {
+            if (request.kind() == NodeRequest.Kind.BULLETIN) {
+                bulletins.add(request);
+            }
+        });
+        run(LEASE);
+        SimulatedNode node = nodes.get(2);
+        List<NodeReply.Status> answers = new ArrayList<>();
+
+        node.transport().asked(bulletins.get(0), reply -> answers.add(reply.status()));
+        node.guard().learn(new Electorate(LARGE + 2, Map.of()), true);
+        node.transport().asked(bulletins.get(0), reply -> answers.add(reply.status()));
+
+        assertThat(answers).containsExactly(NodeReply.Status.OK, NodeReply.Status.NONE);
+    }
+
+    @Test
+    void relayedLeaseDelaysTakeover() {
+        start(LARGE);
+        SimulatedNode lost = nodes.get(1);
+        run(3 * LEASE);
+
+        Set<String> rest = new HashSet<>(lost.directory().members());
+        rest.remove(lost.id());
+
+        assertThat(nodes.get(2).guard().giveUp(rest)).isGreaterThan(LEASE / 2);
+    }
+
+    @Test
+    void promiseAlsoEndsRelayedLease() {
+        start(LARGE);
+        SimulatedNode lost = nodes.get(1);
+        Set<String> rest = new HashSet<>(lost.directory().members());
+        rest.remove(lost.id());
+
+        nodes.subList(LARGE / 2 - 1, LARGE).forEach(node -> node.guard().giveUp(rest));
+        run(LEASE + 100);
+
+        assertThat(nodes).filteredOn(SimulatedNode::leaseIsOver).containsExactly(lost);
+    }
+
+    @Test
+    void leaseHoldsWhenOneNodeReachesNoRelay() {
+        start(LARGE);
+
+        simulation.network.cut(nodes.get(1), nodes.get(0));
+
+        assertThatLeasesHold(nodes);
+    }
+
+    @Test
+    void missedAnnouncementIsRepeated() {
+        start(LARGE);
+        SimulatedNode changing = nodes.get(1);
+        SimulatedNode deaf = nodes.get(2);
+
+        simulation.network.cut(changing, deaf);
+        changing.directory().become(NodeState.RESTING);
+        run(10);
+        simulation.network.heal();
+        run(Simulation.SWEEP);
+
+        assertThat(deaf.directory().view().stateOf(changing.id())).isEqualTo(NodeState.RESTING);
+    }
+
+    @Test
+    void newNumberOfChildrenIsAnnounced() {
+        start(LARGE);
+        SimulatedNode changing = nodes.get(1);
+
+        changing.directory().countsChildrenBy(() -> 7);
+        run(Simulation.SWEEP + 100);
+
+        assertThat(nodes.get(2).directory().view().facts().get(changing.id()).children())
+                .isEqualTo(7);
+    }
+
+    @Test
+    void leaseReturnsSoonWhileChildrenWait() {
+        start(40);
+        SimulatedNode node = nodes.get(1);
+
+        nodes.forEach(other -> simulation.network.cut(node, other));
+        while (!node.leaseIsOver()) {
+            run(1);
+        }
+        run(20);
+        simulation.network.heal();
+        run(100);
+
+        assertThat(node.leaseIsOver()).isFalse();
+    }
+
+    private void assertThatLeasesHold(List<SimulatedNode> holders) {
+        for (long i = 0; i < 3 * LEASE; i++) {
+            run(1);
+            assertThat(holders).noneMatch(SimulatedNode::leaseIsOver);
+        }
+    }
+
+    /** The first node is the relay. */
+    private void start(int size) {
+        simulation.leases = List.of(Simulation.LEASE);
+        nodes = LeaseRequestTest.startNodes(simulation, size);
+        run(8_000);
+    }
+
+    private void run(long millis) {
+        simulation.runUntil(simulation.now() + millis);
+    }
+
+    /** The mean of all nodes. */
+    private double requestsPerSecond(long millis) {
+        long before = requests();
+        run(millis);
+        return (requests() - before) * 1_000.0 / millis / nodes.size();
+    }
+
+    private long requests() {
+        return nodes.stream().mapToLong(node -> node.transport().requests()).sum();
+    }
+}
