@@ -10,14 +10,12 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Carries out the actions that {@code Reconciler} has chosen for this node. */
 public final class ActionRunner {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
-    private static final long ANSWER_MILLIS = 10_000;
     private static final Consumer<NodeReply> NOBODY = reply -> {};
+
+    final Takeover takeover;
+    final WaitingClaims waitingClaims;
 
     private final NodeContext context;
     private final ChildHost host;
@@ -43,10 +40,8 @@ public final class ActionRunner {
     private final RecordRepair repair;
     private final PoisonRecords poisonRecords;
     private final QuorumGuard guard;
-    private final long answerMillis;
     private final Threads threads;
     private final WaitingMoves waiting;
-    private final WaitingClaims waitingClaims;
     private final Set<String> moving = ConcurrentHashMap.newKeySet();
     private final Set<String> claiming = ConcurrentHashMap.newKeySet();
     private final Set<String> expected = ConcurrentHashMap.newKeySet();
@@ -67,11 +62,11 @@ public final class ActionRunner {
         this.repair = repair;
         this.poisonRecords = poisonRecords;
         this.guard = context.guard();
-        this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.threads = context.threads();
         this.waiting = new WaitingMoves(context.registry()::read, threads);
-        this.waitingClaims =
-                new WaitingClaims(context.settings().failoverSlice(), threads, this::askThenAssign, () -> wake.run());
+        this.takeover = new Takeover(context, host, claims, this::assign, () -> wake.run());
+        this.waitingClaims = new WaitingClaims(
+                context.settings().failoverSlice(), threads, takeover::askThenAssign, () -> wake.run());
     }
 
     public void wakes(Runnable newWake) {
@@ -114,15 +109,6 @@ public final class ActionRunner {
         if (!instances.isEmpty()) {
             wake.run();
         }
-    }
-
-    /** Whether children of lost nodes wait for their claim. The loop is woken when none waits any more. */
-    boolean claimsWait() {
-        return waitingClaims.any();
-    }
-
-    void dropWaitingClaims() {
-        waitingClaims.clear();
     }
 
     void passivateIdle() {
@@ -196,111 +182,6 @@ public final class ActionRunner {
         } else if (action instanceof Action.Forget forget) {
             context.registry().purge(forget.record());
         }
-    }
-
-    /**
-     * Asks all nodes whether they run children of lost nodes, and assigns the children that nobody runs. This is
-     * necessary because a record may come from a backup that missed the last claim. A node that runs such a child
-     * writes the record again by itself.
-     *
-     * <p>Nothing is assigned until the nodes that answered are a quorum, and none of them knows a lost node that could
-     * still run children. If the slice is empty, this only finds out whether this node may create and claim
-     * children again.
-     *
-     * @return true when the claims have ended; false when nothing was assigned
-     */
-    private CompletableFuture<Boolean> askThenAssign(WaitingClaims.Slice slice) {
-        ClusterView view = slice.view();
-        if (!view.members().equals(context.directory().members())) {
-            wake.run();
-            return CompletableFuture.completedFuture(false);
-        }
-        Map<String, Long> names = new HashMap<>();
-        slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
-        long askedAt = host.time.millis();
-        List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
-        for (String node : view.states().keySet()) {
-            if (!node.equals(view.self()) && view.stateOf(node) != NodeState.ABSENT) {
-                answers.add(context.peers().answer(node, NodeRequest.askTakeover(names, view.members()), answerMillis));
-            }
-        }
-        return allOf(answers)
-                .handleAsync(
-                        (ignored, failure) -> {
-                            boolean late = host.time.millis() - askedAt > answerMillis; // their promises may be over
-                            if (failure != null || late || answers.stream().anyMatch(ActionRunner::isMissing)) {
-                                // a node did not answer: claim nothing until it answers or is no longer a member
-                                LOG.debug("cannot ask all nodes about {} children yet", names.size(), failure);
-                                threads.after(100, wake);
-                                return CompletableFuture.completedFuture(false);
-                            }
-                            return assignIfAgreed(
-                                    slice,
-                                    names,
-                                    answers.stream()
-                                            .map(answer -> answer.getNow(NodeReply.NONE))
-                                            .toList());
-                        },
-                        threads.control())
-                .thenComposeAsync(assigned -> assigned, Runnable::run);
-    }
-
-    private CompletableFuture<Boolean> assignIfAgreed(
-            WaitingClaims.Slice slice, Map<String, Long> names, List<NodeReply> answers) {
-        Set<String> members = slice.view().members();
-        Set<String> running = new HashSet<>(running(names).keySet());
-        long holdMillis = guard.giveUp(members);
-        for (NodeReply reply : answers) {
-            running.addAll(reply.incarnations().keySet());
-            holdMillis = Math.max(holdMillis, reply.number());
-        }
-        if (!guard.isQuorum(1 + answers.size())) {
-            return CompletableFuture.completedFuture(
-                    false); // no retry: without a quorum, this node loses its lease too
-        }
-        if (holdMillis > 0) {
-            threads.after(holdMillis, wake);
-            return CompletableFuture.completedFuture(false);
-        }
-        if (!guard.isClear(members)) {
-            guard.cleared(members);
-            wake.run();
-        }
-        List<CompletableFuture<NodeReply>> assigned = new ArrayList<>();
-        for (Action.Assign child : slice.children()) {
-            if (!running.contains(child.name())) {
-                assigned.add(assign(child));
-            }
-        }
-        if (!running.isEmpty()) {
-            threads.after(500, wake); // an older instance may still be stopping
-        }
-        return allOf(assigned).thenApplyAsync(all -> true, Runnable::run);
-    }
-
-    private static CompletableFuture<Void> allOf(List<CompletableFuture<NodeReply>> answers) {
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
-    }
-
-    private static boolean isMissing(CompletableFuture<NodeReply> answer) {
-        return answer.getNow(NodeReply.RETRY).status() == NodeReply.Status.RETRY;
-    }
-
-    /**
-     * Returns those children of which this node has an instance, and those that it is claiming. An abandoned instance
-     * counts only if it is newer than the record. Any thread.
-     */
-    Map<String, Long> running(Map<String, Long> names) {
-        Map<String, Long> running = new HashMap<>();
-        names.forEach((name, incarnation) -> {
-            boolean claimed = claims.isOpen(name); // must be first: the child of a finished claim is found below
-            HostedChild child = host.find(name);
-            long here = child == null ? 0 : child.record.incarnation();
-            if (claimed || here > incarnation || (child != null && !child.abandoned)) {
-                running.put(name, here);
-            }
-        });
-        return running;
     }
 
     private CompletableFuture<NodeReply> assign(Action.Assign assign) {

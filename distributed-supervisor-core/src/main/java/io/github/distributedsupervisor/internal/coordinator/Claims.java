@@ -117,7 +117,7 @@ public final class Claims {
                     replyTo.accept(NodeReply.RETRY);
                 }
             } finally {
-                open.remove(record.name()); // must be last: ActionRunner.running must find the claim or the child
+                open.remove(record.name()); // must be last: Takeover.running must find the claim or the child
             }
         });
     }

@@ -16,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailoverSearch {
 
+    /** A failover puts off a complete pass for this time, or for a millisecond for each ten records. */
+    private static final long PUT_OFF_MILLIS = 5_000;
+
+    private static final int RECORDS_PER_MILLI = 10;
+
     private final int sliceSize;
     private final Set<Object> searched = new HashSet<>();
     private Set<String> nodes = Set.of();
     private Set<Object> ownBefore = Set.of();
     private boolean searches;
     private boolean mayClaim;
+    private long putOffSince = Long.MAX_VALUE;
 
     /** @param sliceSize about so many records are read in one pass */
     FailoverSearch(int sliceSize) {
@@ -78,6 +84,16 @@ final class FailoverSearch {
                         .collect(Collectors.toSet());
         searched.addAll(slice);
         return slice.isEmpty() && mayClaim ? null : slice;
+    }
+
+    /** Called instead of a complete pass. Other children may need a repair too, so it can be put off only for some time. */
+    boolean lastsTooLong(int records, long nowMillis) {
+        putOffSince = Math.min(putOffSince, nowMillis);
+        return nowMillis - putOffSince > Math.max(PUT_OFF_MILLIS, records / RECORDS_PER_MILLI);
+    }
+
+    void passIsComplete() {
+        putOffSince = Long.MAX_VALUE;
     }
 
     /** Called when a complete pass replaces the search. */

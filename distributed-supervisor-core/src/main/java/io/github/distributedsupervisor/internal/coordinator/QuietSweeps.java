@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ final class QuietSweeps {
     /** How many sweeps may follow after {@link #left} is used up, if nothing changes. */
     private long extra;
 
-    private Set<String> sample = Set.of();
+    private @Nullable String sample;
     private Set<String> unsettled = Set.of();
     /** The names that were unsettled in the last pass and have not changed since. */
     private Set<String> stalled = Set.of();
@@ -113,13 +112,14 @@ final class QuietSweeps {
         }
         sample = all.stream()
                 .filter(ChildRecord::live)
-                .limit(1)
+                .findFirst()
                 .map(ChildRecord::name)
-                .collect(Collectors.toSet());
+                .orElse(null);
     }
 
-    /** Names whose records must still exist. Empty, except in the sweeps that would be complete with few records. */
-    Set<String> sample() {
-        return left < 0 && (left + 1) % PERIOD == 0 ? sample : Set.of();
+    /** A name whose record must still exist. Null, except in the sweeps that would be complete with few records. */
+    @Nullable
+    String sample() {
+        return left < 0 && (left + 1) % PERIOD == 0 ? sample : null;
     }
 }

@@ -23,13 +23,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -49,16 +44,9 @@ public final class ReconcileLoop {
     /** Longer than the time that a store has to save a new child before its start fails. */
     private static final long OVERDUE_STORED_MILLIS = 15_000;
 
-    private static final long READ_MILLIS = 2_000;
     /** If no step has begun for so long, the pass was aborted. Longer than a read and what follows it. */
-    private static final long LONGEST_MILLIS = 4 * READ_MILLIS;
-    /** About so many records are read at once. A million would take longer than a read may. */
-    private static final int RECORDS_PER_READ = 100_000;
+    private static final long LONGEST_MILLIS = 4 * PassReads.READ_MILLIS;
 
-    /** A failover puts off a complete pass for this time, or for a millisecond for each ten records. */
-    private static final long PUT_OFF_MILLIS = 5_000;
-
-    private static final int RECORDS_PER_MILLI = 10;
     private static final long GATHER_MILLIS = 10;
     private static final long RETRY_MILLIS = 100;
     private static final int SWEEPS_AHEAD = 2;
@@ -80,19 +68,12 @@ public final class ReconcileLoop {
     private final StoreRestore storeRestore;
     private final OverdueClaims overdueClaims;
     private final FailoverSearch search;
+    private final PassReads reads;
     private final QuietSweeps quiet = new QuietSweeps();
     private final AtomicBoolean woken = new AtomicBoolean();
     private volatile boolean news = true;
     private boolean sweep;
     private boolean underWay;
-    /** How many records the last complete pass has read. */
-    private int lastRecords;
-
-    /** How many complete passes have failed since. Each lets the next one read fewer records at once. */
-    private int failedReads;
-
-    /** When a failover first put off the next complete pass. */
-    private long putOffSince = Long.MAX_VALUE;
     /** When the last step of the pass began. */
     private long stepMillis;
 
@@ -123,6 +104,7 @@ public final class ReconcileLoop {
         this.time = context.time();
         this.search = new FailoverSearch(settings.failoverSlice());
         this.thread = context.threads().ownThread("reconcile");
+        this.reads = new PassReads(context, thread, this::step);
     }
 
     public void start() {
@@ -244,25 +226,19 @@ public final class ReconcileLoop {
                 .partitions()
                 .keysWhere((partition, owner) -> before.self().equals(before.coordinatorOf(partition, owner)));
         storeRestore.check(mine, before.members(), sweeps, this::wake);
-        int records = Math.max(lastRecords, host.count());
+        int records = Math.max(reads.lastRecords(), host.count());
         Set<Object> slice = sliceToSearch(before, records);
-        if (slice == null && !runner.claimsWait()) {
+        if (slice == null && !runner.waitingClaims.any()) {
             readAll(mine, sweeps);
-        } else if (hasPutOffTooLong(records)) {
+        } else if (search.lastsTooLong(records, time.millis())) {
             search.end();
-            runner.dropWaitingClaims();
+            runner.waitingClaims.clear();
             readAll(mine, sweeps);
         } else if (slice != null) {
             compareUnhosted(slice);
         } else {
             over(); // the loop is woken when no claim waits any more
         }
-    }
-
-    /** A failover puts off complete passes only for some time, because other children may need a repair too. */
-    private boolean hasPutOffTooLong(int records) {
-        putOffSince = Math.min(putOffSince, time.millis());
-        return time.millis() - putOffSince > Math.max(PUT_OFF_MILLIS, records / RECORDS_PER_MILLI);
     }
 
     private @Nullable Set<Object> sliceToSearch(ClusterView view, int records) {
@@ -273,7 +249,7 @@ public final class ReconcileLoop {
                         view.alive(owner) && view.self().equals(view.coordinatorOf(partition, owner))),
                 partitions.keysWhere((partition, owner) -> !view.alive(owner)).isEmpty(),
                 records);
-        return search.next(mine, runner.claimsWait());
+        return search.next(mine, runner.waitingClaims.any());
     }
 
     /** Decides only about the children of lost nodes in some partitions. */
@@ -281,7 +257,7 @@ public final class ReconcileLoop {
         if (!partitionKeys.isEmpty()) {
             wake(); // for the next slice
         }
-        read(() -> registry.inPartitions(partitionKeys), records -> {
+        reads.read(() -> registry.inPartitions(partitionKeys), records -> {
             List<ChildRecord> unhosted = records.stream()
                     .filter(record -> record.host() != null && !directory.isMember(record.host()))
                     .toList();
@@ -295,13 +271,10 @@ public final class ReconcileLoop {
     }
 
     private void readAll(Set<Object> mine, boolean sweeps) {
-        putOffSince = Long.MAX_VALUE;
+        search.passIsComplete();
         String self = directory.self();
         List<LocalChild> children = host.snapshot();
-        int reads = 1 + lastRecords / RECORDS_PER_READ + failedReads++;
-        readPartitions(new ArrayList<>(mine), 1 + mine.size() / reads, new ArrayList<>(), coordinated -> {
-            lastRecords = coordinated.size();
-            failedReads = 0;
+        reads.all(mine, coordinated -> {
             quiet.read(
                     coordinated,
                     Math.max(0, directory.members().size() - settings.directNodes()),
@@ -320,7 +293,7 @@ public final class ReconcileLoop {
             runner.passivateIdle();
         }
         if (names.isEmpty()) {
-            checkSample(sweeps ? quiet.sample() : Set.of());
+            checkSample(sweeps ? quiet.sample() : null);
             return;
         }
         String self = directory.self();
@@ -328,38 +301,23 @@ public final class ReconcileLoop {
         Set<String> mine = names.stream()
                 .filter(name -> self.equals(directory.coordinatorOf(name)))
                 .collect(Collectors.toSet());
-        read(() -> registry.named(mine), coordinated -> {
+        reads.read(() -> registry.named(mine), coordinated -> {
             taken.seeSome(coordinated);
             readHosted(self, coordinated, children, hosted -> decide(names, false, children, coordinated, hosted));
         });
     }
 
-    /** Compares all records if one of these is missing, because somebody may have cleared the map. */
-    private void checkSample(Set<String> sample) {
-        if (sample.isEmpty()) {
+    /** Compares all records if this one is missing, because somebody may have cleared the map. */
+    private void checkSample(@Nullable String sample) {
+        if (sample == null) {
             over();
             return;
         }
-        read(() -> registry.named(sample), found -> {
-            if (found.size() < sample.size()) {
+        reads.read(() -> registry.named(Set.of(sample)), found -> {
+            if (found.isEmpty()) {
                 wake();
             }
             over();
-        });
-    }
-
-    /** @param atOnce how many partitions are read at once */
-    private void readPartitions(
-            List<Object> keys, int atOnce, List<ChildRecord> found, Consumer<List<ChildRecord>> then) {
-        List<Object> next = keys.subList(0, Math.min(atOnce, keys.size()));
-        read(() -> registry.inPartitions(Set.copyOf(next)), records -> {
-            found.addAll(records);
-            List<Object> others = keys.subList(next.size(), keys.size());
-            if (others.isEmpty()) {
-                then.accept(found);
-            } else {
-                readPartitions(others, atOnce, found, then);
-            }
         });
     }
 
@@ -379,7 +337,7 @@ public final class ReconcileLoop {
                 hosted.add(record);
             }
         }
-        read(() -> registry.named(wanted), others -> {
+        reads.read(() -> registry.named(wanted), others -> {
             hosted.addAll(others);
             hosted.stream().filter(record -> record.hostedBy(self)).forEach(record -> settled.remove(record.name()));
             children.stream().filter(LocalChild::settled).forEach(child -> settled.add(child.name()));
@@ -434,7 +392,7 @@ public final class ReconcileLoop {
             if (suspects.stream().anyMatch(record -> view.placementOf(record.spec()) != null)) {
                 later(SUSPECT_MILLIS); // whether a suspect may start also depends on children of other coordinators
             }
-            read(registry::suspects, then);
+            reads.read(registry::suspects, then);
         } else {
             then.accept(List.of());
         }
@@ -484,38 +442,5 @@ public final class ReconcileLoop {
                 .keysWhere(
                         (partition, owner) -> !self.equals(owner) && self.equals(view.coordinatorOf(partition, owner)))
                 .isEmpty();
-    }
-
-    /**
-     * Reads records on another thread, with a time limit. When a member dies, its answer may never come, and Hazelcast
-     * would wait for a minute.
-     */
-    private void read(Callable<List<ChildRecord>> query, Consumer<List<ChildRecord>> then) {
-        CompletableFuture<List<ChildRecord>> answer = new CompletableFuture<>();
-        FutureTask<Boolean> reading = new FutureTask<>(() -> {
-            try {
-                return answer.complete(query.call());
-            } catch (Throwable e) {
-                return answer.completeExceptionally(e);
-            }
-        });
-        context.threads()
-                .readers()
-                .execute(reading); // must be first: if this throws, nothing else may continue the pass
-        Runnable giveUp = () -> {
-            answer.completeExceptionally(
-                    new TimeoutException("Hazelcast did not answer within " + READ_MILLIS + " ms"));
-            reading.cancel(true);
-        };
-        Future<?> limit = thread.schedule(giveUp, READ_MILLIS, TimeUnit.MILLISECONDS);
-        answer.whenCompleteAsync(
-                (records, failure) -> step(() -> {
-                    limit.cancel(false);
-                    if (records == null) {
-                        throw new IllegalStateException("cannot read the records", failure);
-                    }
-                    then.accept(records);
-                }),
-                thread);
     }
 }

@@ -71,10 +71,7 @@ public record RequestHandler(
             case LEASE -> confirmLease(Objects.requireNonNull(request.announcement()), replyTo);
             case RELAY_LEASE -> relay.relay(request, replyTo);
             case BULLETIN -> replyTo.accept(relay.confirm(request));
-            case ASK_TAKEOVER -> {
-                long hold = guard.giveUp(request.members());
-                replyTo.accept(NodeReply.collected(runner.running(request.numbers()), hold));
-            }
+            case ASK_TAKEOVER -> replyTo.accept(runner.takeover.answer(request));
             case COMPARE -> {
                 runner.expect(request.numbers());
                 queries.compare(request, reply -> {

@@ -67,6 +67,17 @@ class FailoverSearchTest {
     }
 
     @Test
+    void completePassIsPutOffForLimitedTime() {
+        assertThat(search.lastsTooLong(SLICE, 0)).isFalse();
+        assertThat(search.lastsTooLong(SLICE, 6_000)).isTrue();
+        assertThat(search.lastsTooLong(100_000, 6_000)).isFalse();
+
+        search.passIsComplete();
+
+        assertThat(search.lastsTooLong(SLICE, 7_000)).isFalse();
+    }
+
+    @Test
     void fewRecordsNeedNoSearch() {
         loseNode();
 

@@ -142,7 +142,7 @@ class QuietSweepsTest {
 
         for (int i = 1; i <= 3 * QuietSweeps.PERIOD; i++) {
             sweep(NONE);
-            assertThat(sweeps.sample()).isEqualTo(i % QuietSweeps.PERIOD == 0 ? A : NONE);
+            assertThat(sweeps.sample()).isEqualTo(i % QuietSweeps.PERIOD == 0 ? RECORD.name() : null);
         }
     }
 
