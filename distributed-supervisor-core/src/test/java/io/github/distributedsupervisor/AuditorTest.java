@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.operations.AuditReport;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A coordinator counts missing, duplicate and orphaned children, and they are repaired. */
@@ -76,6 +77,7 @@ class AuditorTest {
         return node.supervisor().statistics().audit();
     }
 
+    @Tag("slow")
     @Test
     void aMissingChildIsCountedAndRepaired() {
         startTwoNodes();

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A listener can receive the events of the children on all nodes. */
 class ClusterEventsTest {
 
+    @Tag("slow")
     @Test
     void listenerHearsOfChildrenOnOtherNodes() {
         try (TestCluster cluster = TestCluster.of(2)) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ class FirstMistakesTest {
         supervisor.cast("cart", new Drawer());
     }
 
+    @Tag("slow")
     @Test
     void callAfterLossOfQuorumNamesMinNodes() {
         try (TestCluster two = TestCluster.of(2, node -> node.quorum(Quorum.parse("2")))) {

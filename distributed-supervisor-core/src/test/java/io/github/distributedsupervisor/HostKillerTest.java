@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A child that kills its nodes is quarantined after it has killed two. */
+@Tag("slow")
 class HostKillerTest {
 
     private static final int COUNT = 40;
@@ -103,7 +104,6 @@ class HostKillerTest {
         await().until(() -> quarantined.contains(killer));
     }
 
-    @Tag("slow")
     @Test
     void childThatKillsNodesAfterStartIsQuarantined() {
         startFourNodesAndCounters();
@@ -126,7 +126,6 @@ class HostKillerTest {
         survivor().startChildAsync(ChildSpec.of(HostKillerChild.class).name("killer"));
     }
 
-    @Tag("slow")
     @Test
     void childrenStartedBesideKillerAreNotQuarantined() {
         startFourNodesAndCounters();
@@ -153,7 +152,6 @@ class HostKillerTest {
                         .contains("node lost"));
     }
 
-    @Tag("slow")
     @Test
     void longRunningChildrenAreNotSuspectedAfterCrash() {
         startFourNodesAndCounters();
@@ -165,7 +163,6 @@ class HostKillerTest {
                 .allSatisfy(child -> assertThat(child.failures()).isEmpty());
     }
 
-    @Tag("slow")
     @Test
     void threeQuickCrashesQuarantineNoChild() {
         startNodesAndCounters(5, 0); // waits until the partitions are spread
@@ -187,7 +184,6 @@ class HostKillerTest {
         assertThat(quarantined).isEmpty();
     }
 
-    @Tag("slow")
     @Test
     void repairedKillerRunsAgainAfterItsRelease() {
         startFourNodesAndCounters();

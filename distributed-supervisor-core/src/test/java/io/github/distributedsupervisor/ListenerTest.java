@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -246,6 +247,7 @@ class ListenerTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void oneNodeReportsEachEventWhenConfigured() {
         try (Observed observed = new Observed(4, NodeMonitoring.ONE_NODE)) {

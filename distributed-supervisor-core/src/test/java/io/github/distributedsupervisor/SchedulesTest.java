@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Schedules and reminders survive the crash of a child, of its node and, with a store, of all nodes. */
@@ -182,6 +183,7 @@ class SchedulesTest {
                 .hasMessageContaining("release it first");
     }
 
+    @Tag("slow")
     @Test
     void eachRunHappensOnceWhileChildrenMove() {
         cluster = new TestCluster(builder -> builder.childType(ReminderChild.class));
@@ -200,6 +202,7 @@ class SchedulesTest {
         names.forEach(SchedulesTest::assertNoneTwiceNoneMissing);
     }
 
+    @Tag("slow")
     @Test
     void scheduleContinuesAfterItsNodeDied() {
         start(2);
@@ -238,6 +241,7 @@ class SchedulesTest {
         assertThat(timesOf("asleep")).hasSize(1);
     }
 
+    @Tag("slow")
     @Test
     void pausedScheduleStaysPausedAfterFullRestart() {
         start(2);

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeveralNodesTest {
@@ -172,6 +173,7 @@ class SeveralNodesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void hangingStartDoesNotBlockOtherMoves() throws Exception {
         UnaryOperator<DistributedSupervisorBuilder> slowly =

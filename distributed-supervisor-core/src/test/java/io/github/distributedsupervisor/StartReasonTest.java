@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Listeners learn why a child was started. */
@@ -60,6 +61,7 @@ class StartReasonTest {
         assertThat(told).noneMatch(each -> each.endsWith("HANDOFF"));
     }
 
+    @Tag("slow")
     @Test
     void reportsMoveAndFailover() {
         cluster.add();

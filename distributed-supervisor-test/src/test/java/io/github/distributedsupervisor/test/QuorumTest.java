@@ -55,6 +55,7 @@ class QuorumTest {
         cluster.awaitSettled();
     }
 
+    @Tag("slow")
     @Test
     void childrenOfKilledNodeMoveToOthers() {
         startAll();

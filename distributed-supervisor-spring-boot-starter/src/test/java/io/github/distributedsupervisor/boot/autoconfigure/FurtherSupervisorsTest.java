@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.boot.autoconfigure.annotated.Greeting;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -59,6 +60,7 @@ class FurtherSupervisorsTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void leavingNodeLosesNoChildren() {
         runner.run(one -> {

@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** A node cannot join nodes with another minor version of Hazelcast, and says what to do. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class OtherHazelcastVersionTest {
 
     private static final String VERSION = "hazelcast.internal.override.version";

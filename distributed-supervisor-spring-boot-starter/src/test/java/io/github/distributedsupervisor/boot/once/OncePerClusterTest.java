@@ -59,6 +59,7 @@ class OncePerClusterTest {
                 .hasSizeGreaterThanOrEqualTo(times.size() - 1);
     }
 
+    @Tag("slow")
     @Test
     void startsALifecycleElsewhereOnceItHasStopped(SupervisorCluster cluster) {
         int first = cluster.awaitRunning("session").node();

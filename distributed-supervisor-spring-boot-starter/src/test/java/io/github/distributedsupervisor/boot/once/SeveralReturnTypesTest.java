@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
@@ -50,6 +51,7 @@ class SeveralReturnTypesTest {
                 .containsOnlyKeys("jobs.plain", "jobs.future", "jobs.mono", "jobs.flux", "broken");
     }
 
+    @Tag("slow")
     @Test
     void scheduledTasksEndpointShowsRuns(SupervisorCluster cluster) {
         ScheduledTaskHolder tasks = cluster.node(0).applicationContext().getBean(ScheduledTaskHolder.class);
