@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,7 @@ class LateClaimTest {
     private final HazelcastInstance other = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final HazelcastInstance lost = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final Registry registry = new Registry(
-            new Registry.Place(
-                    claimant, new MapOperations(Runnable::run, () -> false), "late", 2, null, threads, Time.SYSTEM),
+            new Registry.Place(claimant, TestCluster.MAPS, "late", 2, null, threads, Time.SYSTEM),
             threads,
             threads,
             () -> false);

@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
-import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -105,7 +104,7 @@ class RepeatedRequestsTest {
         Registry registry = new Registry(
                 new Registry.Place(
                         cluster.nodes.get(0).hazelcast(),
-                        new MapOperations(Runnable::run, () -> false),
+                        TestCluster.MAPS,
                         "default",
                         1,
                         STORE,

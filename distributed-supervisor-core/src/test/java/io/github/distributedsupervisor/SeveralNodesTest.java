@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -206,7 +205,7 @@ class SeveralNodesTest {
             Registry registry = new Registry(
                     new Registry.Place(
                             cluster.nodes.get(0).hazelcast(),
-                            new MapOperations(Runnable::run, () -> false),
+                            TestCluster.MAPS,
                             "default",
                             2,
                             null,

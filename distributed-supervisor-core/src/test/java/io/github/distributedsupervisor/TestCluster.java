@@ -10,9 +10,12 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
+import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
+import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +36,9 @@ import java.util.stream.IntStream;
 
 /** A cluster of Hazelcast members in this JVM, each with a supervisor. */
 public final class TestCluster implements AutoCloseable {
+
+    /** Sends each call at once. */
+    public static final MapAccess MAPS = new MapOperations(Runnable::run, () -> false);
 
     static final Duration SWEEP = Duration.ofMillis(500);
 
@@ -209,6 +216,18 @@ public final class TestCluster implements AutoCloseable {
                     join: {auto-detection: {enabled: false}, multicast: {enabled: false},
                       tcp-ip: {enabled: true, member-list: [%s]}}
                 """.formatted(clusterName, lite, PARTITIONS, nextPort(), members);
+    }
+
+    /** Blocks the thread of a partition on a member until the future completes. */
+    public static void block(HazelcastInstance member, int partition, CompletableFuture<Void> end) {
+        Util.getNodeEngine(member).getOperationService().execute(new Block(partition, end));
+    }
+
+    private record Block(int getPartitionId, CompletableFuture<Void> end) implements PartitionSpecificRunnable {
+        @Override
+        public void run() {
+            end.join();
+        }
     }
 
     String name() {

@@ -6,12 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
-import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import io.github.distributedsupervisor.TestCluster;
-import io.github.distributedsupervisor.internal.transport.MapOperations;
 import java.lang.reflect.Proxy;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -84,13 +81,9 @@ class GridRecordsTest {
             await().until(() ->
                     partition.getOwner() != null && first.getPartitionService().isClusterSafe());
             HazelcastInstance backup = partition.getOwner().localMember() ? second : first;
-            GridRecords records = new GridRecords(
-                    first.getMap("records"),
-                    new MapOperations(Runnable::run, () -> false),
-                    Runnable::run,
-                    scheduler,
-                    () -> false);
-            Util.getNodeEngine(backup).getOperationService().execute(new Block(partition.getPartitionId(), end));
+            GridRecords records =
+                    new GridRecords(first.getMap("records"), TestCluster.MAPS, Runnable::run, scheduler, () -> false);
+            TestCluster.block(backup, partition.getPartitionId(), end);
 
             Outcome outcome =
                     records.change(null, record, Registry.Condition.NONE).get(30, TimeUnit.SECONDS);
@@ -102,13 +95,6 @@ class GridRecordsTest {
             scheduler.shutdownNow();
             second.getLifecycleService().terminate();
             first.getLifecycleService().terminate();
-        }
-    }
-
-    private record Block(int getPartitionId, CompletableFuture<Void> end) implements PartitionSpecificRunnable {
-        @Override
-        public void run() {
-            end.join();
         }
     }
 

@@ -8,7 +8,7 @@ import com.hazelcast.core.EntryView;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import io.github.distributedsupervisor.internal.transport.MapOperations;
+import io.github.distributedsupervisor.TestCluster;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +38,7 @@ class NodeEventClaimsTest {
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         hazelcast = Hazelcast.newHazelcastInstance(config);
-        claims = new NodeEventClaims(
-                hazelcast, new MapOperations(Runnable::run, () -> false), "claims", 1, SCHEDULER, () -> false);
+        claims = new NodeEventClaims(hazelcast, TestCluster.MAPS, "claims", 1, SCHEDULER, () -> false);
         map = hazelcast.getMap("claims.node-events");
     }
 

@@ -8,11 +8,9 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
-import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
-import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import io.github.distributedsupervisor.TestCluster;
 import io.github.distributedsupervisor.internal.records.MapAccess.Answer;
 import java.util.ArrayList;
@@ -45,14 +43,6 @@ class MapOperationsTest {
             String before = Objects.requireNonNullElse(entry.getValue(), "");
             entry.setValue(before + text);
             return before;
-        }
-    }
-
-    private record Block(int getPartitionId, CompletableFuture<Void> end) implements PartitionSpecificRunnable {
-
-        @Override
-        public void run() {
-            end.join();
         }
     }
 
@@ -128,9 +118,7 @@ class MapOperationsTest {
         IMap<String, String> map = newMap();
         List<String> keys = keysOfOnePartition(first);
         CompletableFuture<Void> end = new CompletableFuture<>();
-        Util.getNodeEngine(second)
-                .getOperationService()
-                .execute(new Block(partitionOf(keys.get(0)).getPartitionId(), end));
+        TestCluster.block(second, partitionOf(keys.get(0)).getPartitionId(), end);
         try {
             List<CompletionStage<Answer>> changes = keys.stream()
                     .map(key -> operations.change(map, key, new Append("a"), 0))

@@ -28,7 +28,6 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,7 +185,6 @@ abstract class ChildStoreContract {
         assertThat(again.<Integer>call("dynamic", "total")).isEqualTo(1);
     }
 
-    @Tag("slow")
     @Test
     void childrenReturnWithStateAfterAllNodesStop() {
         DistributedSupervisor first = nodes.start(3, NO_MOVES);
