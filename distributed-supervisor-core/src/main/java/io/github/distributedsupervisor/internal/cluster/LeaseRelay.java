@@ -174,7 +174,6 @@ public final class LeaseRelay {
         if (roster == null || !roster.digest().equals(bulletin.id())) {
             return NodeReply.NONE;
         }
-
         Set<String> members = directory.members();
         boolean all = true;
         for (String sender : roster.decode(bulletin.name(), directory.self())) {
