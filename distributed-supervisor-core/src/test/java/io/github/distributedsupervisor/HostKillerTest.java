@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -163,8 +165,12 @@ class HostKillerTest {
                 .allSatisfy(child -> assertThat(child.failures()).isEmpty());
     }
 
+    /**
+     * A child that has just started alone when the next node crashes looks like the cause, and is quarantined (decision 27).
+     * {@code StampedeTest} checks how rare that is.
+     */
     @Test
-    void threeQuickCrashesQuarantineNoChild() {
+    void threeQuickCrashesQuarantineAtMostTwoChildren() {
         startNodesAndCounters(5, 0); // waits until the partitions are spread
         int children = Integer.getInteger("stampede.children", 400);
         List<ChildSpec> specs = new ArrayList<>();
@@ -179,9 +185,15 @@ class HostKillerTest {
         }
 
         long begin = System.nanoTime();
-        await().until(() -> cluster.children().size() == children && cluster.allRunning());
-        System.out.println("STAMPEDE children=" + children + " waited_ms=" + (System.nanoTime() - begin) / 1_000_000);
-        assertThat(quarantined).isEmpty();
+        Set<String> released = ConcurrentHashMap.newKeySet();
+        await().until(() -> {
+            quarantined.stream().filter(released::add).forEach(survivor()::releaseFromQuarantine);
+            return cluster.children().size() == children && cluster.allRunning();
+        });
+
+        System.out.println("STAMPEDE children=" + children + " quarantined=" + released.size() + " waited_ms="
+                + (System.nanoTime() - begin) / 1_000_000);
+        assertThat(released).as("at most one for each crash after the first").hasSizeLessThanOrEqualTo(2);
     }
 
     @Test
