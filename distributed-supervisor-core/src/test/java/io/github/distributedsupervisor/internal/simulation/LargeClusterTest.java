@@ -47,7 +47,7 @@ class LargeClusterTest {
         double withoutLease = requestsPerSecond(10_000);
         assertThat(nodes).allMatch(SimulatedNode::leaseIsOver);
         simulation.network.heal();
-        run(LEASE + 100);
+        run(LEASE);
 
         System.out.printf(
                 Locale.ROOT,
@@ -57,7 +57,7 @@ class LargeClusterTest {
                 busiestSecond,
                 withoutLease);
         assertThat(idle).isLessThan(5.2);
-        assertThat(withoutLease).isLessThan(250);
+        assertThat(withoutLease).isLessThan(200);
         assertThat(nodes).noneMatch(SimulatedNode::leaseIsOver);
     }
 
