@@ -1,242 +1,160 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import com.hazelcast.cluster.Address;
-import com.hazelcast.core.Hazelcast;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.jet.impl.util.Util;
-import com.hazelcast.spi.impl.operationservice.OperationService;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
+import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.FAILOVER;
+import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.HEAP;
+import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.IDLE;
+import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.PEKKO;
+import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.RAW;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.LongFunction;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares this library with raw Hazelcast operations and Pekko Cluster Sharding. Two JVMs of one machine send messages
- * to each other, in alternating rounds. Then one of them is killed. Prints the medians, the medians of the ratios of
- * neighbouring rounds, and how long the objects of the killed JVM did not answer.
+ * Compares this library with Pekko, with raw Hazelcast operations and with another build of itself. Runs each benchmark
+ * in new processes. Prints a table of medians and a {@code RATIO} line for each comparison.
  */
 public final class CompareBenchmark {
 
-    private static final long LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
-    private static final int STARTS = 4_000;
-    private static final int FEW_ROUNDS = 5;
-    private static final long IDLE_SECONDS = 30;
-    private static final String HEAP = "heap bytes per object";
-    private static final String IDLE = "idle, percent of a core";
-    private static final String PEKKO = ", Pekko";
-    private static final String FAILOVER = "failover, seconds";
+    private final List<Build> builds = new ArrayList<>();
 
-    private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+    private record Build(String name, Path jar, Figures figures) {}
 
     private CompareBenchmark() {}
 
     /**
-     * Arguments: {@code --quick} for fewer rounds, and the name of an SVG file for a picture. The program itself starts
-     * the other process, with {@code host}.
+     * Arguments: {@code --quick} for one short round, {@code --before} and the benchmarks.jar of another build, and the
+     * name of an SVG file for a picture.
      */
-    public static void main(String[] arguments) throws Exception {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         List<String> options = List.of(arguments);
-        boolean first = !HostProcess.is(arguments);
-        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config(6131));
-        SupervisorContestant supervisor = new SupervisorContestant(hazelcast);
-        PekkoContestant pekko = new PekkoContestant(first);
-        if (!first) {
-            HostProcess.serve();
+        Path own = Path.of(System.getProperty("java.class.path"));
+        Build now = new Build("now", own, new Figures());
+        CompareBenchmark benchmark = new CompareBenchmark();
+        if (options.contains("--before")) {
+            Path other = Path.of(options.get(options.indexOf("--before") + 1));
+            benchmark.builds.add(new Build("before", withLibraryOf(other, own), new Figures()));
         }
-        Process host = HostProcess.start(CompareBenchmark.class);
-        try {
-            supervisor.startChildren();
-            pekko.startEntities();
-            CompareBenchmark benchmark = new CompareBenchmark();
-            benchmark.run(raw(hazelcast), supervisor, pekko, options.contains("--quick") ? 5 : 25);
-            host.destroyForcibly();
-            CompletableFuture<Double> peer = secondsUntilAnswered(pekko);
-            benchmark.add(FAILOVER, secondsUntilAnswered(supervisor).join());
-            benchmark.add(FAILOVER + PEKKO, peer.join());
-            benchmark.print();
-            for (String option : options) {
-                if (option.endsWith(".svg")) {
-                    Files.writeString(Path.of(option), benchmark.picture());
-                }
+        benchmark.builds.add(now);
+        benchmark.measure(options.contains("--quick"));
+        benchmark.printTable();
+        benchmark.builds.forEach(CompareBenchmark::printRatios);
+        for (String option : options) {
+            if (option.endsWith(".svg")) {
+                Files.writeString(Path.of(option), picture(now.figures()));
             }
-        } finally {
-            host.destroyForcibly();
-            Runtime.getRuntime().halt(0);
         }
     }
 
-    /** A request with as many bytes as a {@link Quote} needs, but without serialization. */
-    private static LongFunction<CompletionStage<?>> raw(HazelcastInstance hazelcast) {
-        OperationService operations = Util.getNodeEngine(hazelcast).getOperationService();
-        Address other = hazelcast.getCluster().getMembers().stream()
-                .filter(member -> !member.localMember())
-                .findFirst()
-                .orElseThrow()
-                .getAddress();
-        return number -> operations
-                .createInvocationBuilder("hz:impl:mapService", new EchoOperation(new byte[150]), other)
-                .invoke();
+    /** Copies this jar and puts the library of another build into it, so that the same code measures both builds. */
+    private static Path withLibraryOf(Path other, Path own) throws IOException {
+        Path mixed = Files.createTempFile("benchmarks", ".jar");
+        mixed.toFile().deleteOnExit();
+        Files.copy(own, mixed, StandardCopyOption.REPLACE_EXISTING);
+        try (FileSystem from = FileSystems.newFileSystem(other);
+                FileSystem to = FileSystems.newFileSystem(mixed);
+                Stream<Path> files = Files.walk(from.getPath("/"))) {
+            for (Path file : files.filter(CompareBenchmark::isOfLibrary).toList()) {
+                Path copy = to.getPath(file.toString());
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return mixed;
     }
 
-    private void run(LongFunction<CompletionStage<?>> raw, Contestant supervisor, Contestant pekko, int rounds)
-            throws Exception {
-        for (int i = 0; i < rounds / 3; i++) {
-            calls(raw, supervisor, pekko);
-        }
-        figures.clear(); // the rounds so far were the warm-up
-        for (int i = 0; i < rounds; i++) {
-            calls(raw, supervisor, pekko);
-        }
-        for (int i = 0; i < FEW_ROUNDS; i++) {
-            starts("", supervisor, i);
-            starts(PEKKO, pekko, i);
-        }
-        for (int i = 0; i < rounds / FEW_ROUNDS; i++) {
-            idle();
+    private static boolean isOfLibrary(Path file) {
+        return Files.isRegularFile(file)
+                && file.toString()
+                        .matches(
+                                "/io/github/distributedsupervisor/(?!benchmarks).*|/META-INF/services/com.hazelcast.*");
+    }
+
+    private void measure(boolean quick) throws IOException, InterruptedException {
+        run(PeersBenchmark.class, quick ? "3" : "15");
+        for (int round = 0; round < (quick ? 1 : 5); round++) {
+            run(StartBenchmark.class, "10000");
+            if (!quick) {
+                run(StartBenchmark.class, "60000");
+                run(StartBenchmark.class, "100000", "6");
+            }
+            run(RebalanceBenchmark.class);
         }
     }
 
-    private void print() {
-        figures.forEach(
-                (name, values) -> System.out.printf(Locale.ROOT, "%-38s %,14.1f%n", name, Rounds.median(values)));
-        ratio("remote_calls_to_raw", "remote calls/s", "remote calls/s, raw");
-        ratio("remote_p50_to_raw", "remote p50 ns", "remote p50 ns, raw");
-        ratio("remote_calls_to_pekko", "remote calls/s", "remote calls/s, Pekko");
-        ratio("remote_p50_to_pekko", "remote p50 ns", "remote p50 ns, Pekko");
-        ratio("remote_p99_to_pekko", "remote p99 ns", "remote p99 ns, Pekko");
-        ratio("local_calls_to_pekko", "local calls/s", "local calls/s, Pekko");
-        ratio("local_p50_to_pekko", "local p50 ns", "local p50 ns, Pekko");
-        ratio("starts_to_pekko", "starts/s", "starts/s, Pekko");
-        ratio("heap_to_pekko", HEAP, HEAP + PEKKO);
-        ratio("idle_to_pekko", IDLE, IDLE + PEKKO);
-        ratio("failover_to_pekko", FAILOVER, FAILOVER + PEKKO);
+    /** Runs a benchmark once with each build. */
+    private void run(Class<?> benchmark, String... arguments) throws IOException, InterruptedException {
+        for (Build build : builds) {
+            Process process = HostProcess.java(build.jar().toString(), benchmark, arguments)
+                    .redirectErrorStream(true)
+                    .start();
+            try (BufferedReader output = process.inputReader()) {
+                output.lines().forEach(line -> {
+                    System.err.println(build.name() + ": " + line);
+                    build.figures().read(line);
+                });
+            }
+            if (process.waitFor() != 0) {
+                throw new IllegalStateException(benchmark.getSimpleName() + " failed with the build " + build.name());
+            }
+        }
     }
 
-    private String picture() {
+    private void printTable() {
+        System.out.printf("%-60s", "median (least to most)");
+        builds.forEach(build -> System.out.printf("%12s %-28s", build.name(), ""));
+        System.out.println();
+        for (String name : builds.get(0).figures().names()) {
+            System.out.printf("%-60s", name);
+            for (Build build : builds) {
+                List<Double> values = build.figures().of(name).stream().sorted().toList();
+                String range = "(" + text(values.get(0)) + " to " + text(values.get(values.size() - 1)) + ")";
+                System.out.printf("%12s %-28s", text(Rounds.median(values)), range);
+            }
+            System.out.println();
+        }
+    }
+
+    private static String text(double value) {
+        return String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value);
+    }
+
+    private static void printRatios(Build build) {
+        printRatio(build, "remote_calls_to_raw", "remote calls/s", RAW);
+        printRatio(build, "remote_p50_to_raw", "remote p50 ns", RAW);
+        printRatio(build, "remote_calls_to_pekko", "remote calls/s", PEKKO);
+        printRatio(build, "remote_p50_to_pekko", "remote p50 ns", PEKKO);
+        printRatio(build, "remote_p99_to_pekko", "remote p99 ns", PEKKO);
+        printRatio(build, "local_calls_to_pekko", "local calls/s", PEKKO);
+        printRatio(build, "local_p50_to_pekko", "local p50 ns", PEKKO);
+        printRatio(build, "starts_to_pekko", "starts/s", PEKKO);
+        printRatio(build, "heap_to_pekko", HEAP, PEKKO);
+        printRatio(build, "idle_to_pekko", IDLE, PEKKO);
+        printRatio(build, "failover_to_pekko", FAILOVER, PEKKO);
+    }
+
+    private static void printRatio(Build build, String name, String figure, String peer) {
+        double ratio = Figures.ratio(build.figures().of(figure), build.figures().of(figure + peer));
+        System.out.printf(Locale.ROOT, "RATIO %s%s %.2f%n", name, build.name().equals("now") ? "" : "_before", ratio);
+    }
+
+    private static String picture(Figures figures) {
         BarChart chart = new BarChart();
         for (String name : List.of("remote calls/s", "local calls/s", "starts/s", FAILOVER)) {
-            List<BarChart.Bar> bars = new ArrayList<>();
-            bars.add(new BarChart.Bar("this library", Rounds.median(figures.getOrDefault(name, List.of()))));
-            bars.add(new BarChart.Bar("Pekko", Rounds.median(figures.getOrDefault(name + PEKKO, List.of()))));
-            chart.group(name, bars);
+            chart.group(
+                    name,
+                    List.of(
+                            new BarChart.Bar("this library", Rounds.median(figures.of(name))),
+                            new BarChart.Bar("Pekko", Rounds.median(figures.of(name + PEKKO)))));
         }
         return chart.svg();
-    }
-
-    private void calls(LongFunction<CompletionStage<?>> raw, Contestant supervisor, Contestant pekko)
-            throws InterruptedException {
-        measure("remote", ", raw", raw);
-        measure("remote", "", number -> supervisor.call(true, number));
-        measure("remote", PEKKO, number -> pekko.call(true, number));
-        measure("local", "", number -> supervisor.call(false, number));
-        measure("local", PEKKO, number -> pekko.call(false, number));
-    }
-
-    private void measure(String where, String who, LongFunction<CompletionStage<?>> request)
-            throws InterruptedException {
-        add(where + " calls/s" + who, Rounds.perSecond(request));
-
-        List<Double> nanos = new ArrayList<>();
-        long end = System.nanoTime() + LATENCY_NANOS;
-        long count = 0;
-        for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-            request.apply(count++).toCompletableFuture().join();
-            nanos.add((double) (System.nanoTime() - sent));
-        }
-        nanos.sort(null);
-        add(where + " p50 ns" + who, nanos.get(nanos.size() / 2));
-        add(where + " p99 ns" + who, nanos.get(nanos.size() * 99 / 100));
-    }
-
-    private void starts(String who, Contestant contestant, int round) throws Exception {
-        long heap = Rounds.heap();
-        long begin = System.nanoTime();
-        contestant.start(names(round * STARTS, STARTS));
-        add("starts/s" + who, STARTS * 1e9 / (System.nanoTime() - begin));
-        add(HEAP + who, (double) (Rounds.heap() - heap) / STARTS);
-    }
-
-    private static List<String> names(int first, int count) {
-        return IntStream.range(first, first + count)
-                .mapToObj(i -> "object-" + i)
-                .toList();
-    }
-
-    /** Both libraries are in this process, so their threads are told apart by name. Hazelcast counts as ours. */
-    private void idle() throws InterruptedException {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        Map<Long, Long> before = new HashMap<>();
-        for (long id : threads.getAllThreadIds()) {
-            before.put(id, threads.getThreadCpuTime(id));
-        }
-        TimeUnit.SECONDS.sleep(IDLE_SECONDS);
-        ToDoubleFunction<String> percent = names -> Stream.of(threads.dumpAllThreads(false, false, 0))
-                        .filter(thread -> thread.getThreadName().matches(names))
-                        .mapToLong(ThreadInfo::getThreadId)
-                        .map(id -> Math.max(0, threads.getThreadCpuTime(id) - before.getOrDefault(id, 0L)))
-                        .sum()
-                * 100.0
-                / TimeUnit.SECONDS.toNanos(IDLE_SECONDS);
-        add(IDLE, percent.applyAsDouble("(supervisor|hz).*"));
-        add(IDLE + ", Hazelcast", percent.applyAsDouble("hz.*"));
-        add(IDLE + PEKKO, percent.applyAsDouble("benchmark-.*"));
-    }
-
-    /** Calls all started objects until each has answered. Half of them were in the killed process. */
-    private static CompletableFuture<Double> secondsUntilAnswered(Contestant contestant) {
-        long begin = System.nanoTime();
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    for (int first = 0; first < FEW_ROUNDS * STARTS; first += Rounds.IN_FLIGHT) {
-                        while (!answer(contestant, names(first, Rounds.IN_FLIGHT))) {
-                            // a message may have been lost with the process
-                        }
-                    }
-                    return (System.nanoTime() - begin) / 1e9;
-                },
-                task -> new Thread(task).start());
-    }
-
-    private static boolean answer(Contestant contestant, List<String> names) {
-        CompletableFuture<?>[] calls = names.stream()
-                .map(name -> contestant.call(name).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
-        try {
-            CompletableFuture.allOf(calls).get(1, TimeUnit.SECONDS);
-            return true;
-        } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            return false;
-        }
-    }
-
-    private void add(String name, double value) {
-        figures.computeIfAbsent(name, each -> new ArrayList<>()).add(value);
-    }
-
-    /** Compares neighbouring rounds, because the machine may be slow for a while. */
-    private void ratio(String name, String ours, String theirs) {
-        List<Double> mine = figures.getOrDefault(ours, List.of());
-        List<Double> other = figures.getOrDefault(theirs, List.of());
-        List<Double> ratios = new ArrayList<>();
-        for (int i = 0; i < mine.size(); i++) {
-            ratios.add(mine.get(i) / other.get(i));
-        }
-        System.out.printf(Locale.ROOT, "RATIO %s %.2f%n", name, Rounds.median(ratios));
     }
 }

@@ -2,21 +2,26 @@ package io.github.distributedsupervisor.benchmarks;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The other processes of a benchmark, which run the same program. */
+/** Another process of a benchmark, which runs the same program. It ends with the process that has started it. */
 final class HostProcess {
 
     private static final String HOST = "host";
+    private static final String RUNNING = "running ";
 
-    private HostProcess() {}
+    private final Process process;
 
-    static Process start(Class<?> benchmark) throws IOException {
-        return java(System.getProperty("java.class.path"), benchmark, HOST)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+    private HostProcess(Process process) {
+        this.process = process;
+    }
+
+    static HostProcess start(Class<?> benchmark) throws IOException {
+        return new HostProcess(java(System.getProperty("java.class.path"), benchmark, HOST)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .start());
     }
 
     /** A process with the options of this JVM. */
@@ -34,9 +39,55 @@ final class HostProcess {
         return arguments.length > 0 && arguments[0].equals(HOST);
     }
 
-    /** Waits for the end of the parent process, then ends this one. */
+    /** Answers {@link #running} until the parent process has ended, then ends this one. */
     static void serve() throws IOException {
-        System.in.read();
-        Runtime.getRuntime().halt(0);
+        while (System.in.read() >= 0) {
+            System.out.println(RUNNING + EchoChild.RUNNING.get());
+        }
+        end();
+    }
+
+    /** Sends a byte to the input of this process. */
+    void signal() throws IOException {
+        process.getOutputStream().write(0);
+        process.getOutputStream().flush();
+    }
+
+    /** How many children run in this process. Waits until it has started. */
+    int running() throws IOException {
+        signal();
+        String answer = process.inputReader()
+                .lines()
+                .filter(line -> line.startsWith(RUNNING))
+                .findFirst()
+                .orElseThrow();
+        return Integer.parseInt(answer.substring(RUNNING.length()));
+    }
+
+    /** The processor time that this process has used so far. */
+    Duration cpu() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    void kill() {
+        process.destroyForcibly();
+    }
+
+    /** Ends the current process and those that it has started, without moving their children. */
+    static void end() {
+        end(0);
+    }
+
+    /** Lets an exception of the current thread end the processes. The threads of Hazelcast would keep them alive. */
+    static void endOnFailure() {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            end(1);
+        });
+    }
+
+    private static void end(int status) {
+        ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+        Runtime.getRuntime().halt(status);
     }
 }

@@ -46,6 +46,7 @@ final class PekkoContestant implements Contestant {
                   actor.serialization-bindings { "%s" = jackson-cbor }
                   remote.artery.canonical { hostname = "127.0.0.1", port = %d }
                   cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
+                  cluster.sharding.rebalance-interval = 1h # so that local entities stay local
                   cluster.seed-nodes = ["pekko://benchmark@127.0.0.1:%d"]
                 }
                 """.formatted(Message.class.getName(), first ? FIRST_PORT : FIRST_PORT + 1, FIRST_PORT))

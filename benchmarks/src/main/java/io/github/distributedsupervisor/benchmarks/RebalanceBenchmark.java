@@ -3,23 +3,23 @@ package io.github.distributedsupervisor.benchmarks;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.PartitionService;
-import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.SupervisedChild;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Lets a second process join, and prints how long it takes until half of the children have moved there. */
 public final class RebalanceBenchmark {
 
+    private static final int CHILDREN = 20_000;
+
     private RebalanceBenchmark() {}
 
     /** A child whose state is a {@link Quote}. */
-    public static final class LastQuote implements Child, Stateful<Quote> {
+    @SupervisedChild("last-quote")
+    public static final class LastQuote extends EchoChild implements Stateful<Quote> {
         private Quote quote = Quote.any(0);
 
         @Override
@@ -33,59 +33,34 @@ public final class RebalanceBenchmark {
         }
     }
 
-    /** Argument: the number of children. The program itself starts the other process, with {@code host}. */
+    /** Takes no arguments. The program itself starts the other process, with {@code host}. */
     public static void main(String[] arguments) throws Exception {
+        HostProcess.endOnFailure();
         HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config(6161));
-        try {
-            DistributedSupervisor supervisor = DistributedSupervisor.builder(hazelcast)
-                    .childType(LastQuote.class)
-                    .build();
-            if (HostProcess.is(arguments)) {
-                HostProcess.serve();
-            }
-            run(
-                    supervisor,
-                    hazelcast.getPartitionService(),
-                    arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20_000);
-        } finally {
-            hazelcast.getLifecycleService().terminate();
+        DistributedSupervisor supervisor = DistributedSupervisor.builder(hazelcast)
+                .childType(LastQuote.class)
+                .build();
+        if (HostProcess.is(arguments)) {
+            HostProcess.serve();
         }
-    }
-
-    private static void run(DistributedSupervisor supervisor, PartitionService partitions, int children)
-            throws Exception {
         List<String> names =
-                IntStream.range(0, children).mapToObj(i -> "child-" + i).toList();
+                IntStream.range(0, CHILDREN).mapToObj(i -> "child-" + i).toList();
         supervisor.startChildren(names.stream()
                 .map(name -> ChildSpec.of(LastQuote.class).name(name))
                 .toList());
-        HostProcess.start(RebalanceBenchmark.class); // ends with this process
-        while (runningElsewhere(supervisor) == 0) {
+        HostProcess other = HostProcess.start(RebalanceBenchmark.class);
+        while (other.running() == 0) {
             Thread.sleep(50);
         }
         long begin = System.nanoTime();
+        PartitionService partitions = hazelcast.getPartitionService();
         long moves = names.stream()
                 .filter(name -> !partitions.getPartition(name).getOwner().localMember())
                 .count();
-        while (runningElsewhere(supervisor) < moves) {
-            Thread.sleep(200);
+        while (other.running() < moves) {
+            Thread.sleep(50);
         }
-        System.out.printf(
-                Locale.ROOT,
-                "BENCHMARK rebalance children=%d moves=%d seconds=%.1f%n",
-                children,
-                moves,
-                (System.nanoTime() - begin) / 1e9);
-    }
-
-    private static long runningElsewhere(DistributedSupervisor supervisor) {
-        ChildQuery running = ChildQuery.ALL.status(ChildStatus.RUNNING).limit(1);
-        return supervisor.nodes().stream()
-                .filter(node -> !node.local())
-                .mapToLong(node -> supervisor
-                        .operations()
-                        .children(running.node(node.id()))
-                        .total())
-                .sum();
+        Figures.print("10,000 children move to a new node, seconds", (System.nanoTime() - begin) / 1e9);
+        HostProcess.end();
     }
 }

@@ -34,11 +34,11 @@ public final class RemoteCallBenchmark {
         if (HostProcess.is(arguments)) {
             HostProcess.serve();
         }
-        Process host = HostProcess.start(RemoteCallBenchmark.class);
+        HostProcess host = HostProcess.start(RemoteCallBenchmark.class);
         try {
             compare(hazelcast, supervisor);
         } finally {
-            host.destroyForcibly();
+            host.kill();
             supervisor.close();
             hazelcast.getLifecycleService().terminate();
         }

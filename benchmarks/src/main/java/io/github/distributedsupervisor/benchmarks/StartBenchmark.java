@@ -3,79 +3,110 @@ package io.github.distributedsupervisor.benchmarks;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Starts children on three processes, calls each once, lets them idle, then kills one process. Prints the starts per
- * second, the CPU time of one start in all processes, the heap that a child takes in each process, the calls per second,
- * the CPU load of an idle process, and the time until all children run again.
+ * Starts children on three processes, then kills one process. Prints the starts per second, the processor time of one
+ * start in all processes, and the time until all children run again.
+ *
+ * <p>With a time to idle, it also prints the heap that a child takes in each process, the load of an idle process, and
+ * how fast one call to each child is.
  */
 public final class StartBenchmark {
 
     private static final int PROCESSES = 3;
+    private static final int WARM_UP = 3_000;
     private static final int BATCH = 10_000;
-    private static final Duration IDLE = Duration.ofSeconds(Integer.getInteger("idle", 15));
 
-    private StartBenchmark() {}
+    /** A child that has run for less time may have killed its node, so its failover takes longer. */
+    private static final long RUN_WELL_MILLIS = 3_000;
 
-    /** Argument: the number of children. The program itself starts the other processes, with {@code host}. */
-    public static void main(String[] arguments) throws Exception {
-        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config(6111));
-        DistributedSupervisor supervisor = DistributedSupervisor.builder(hazelcast)
-                .childType(EchoChild.class)
-                .build();
-        if (HostProcess.is(arguments)) {
-            HostProcess.serve();
-        }
-        List<Process> others = new ArrayList<>();
-        for (int i = 1; i < PROCESSES; i++) {
-            others.add(HostProcess.start(StartBenchmark.class));
-        }
-        try {
-            while (supervisor.nodes().size() < PROCESSES) {
-                Thread.sleep(50);
-            }
-            Thread.sleep(2_000); // until partitions have moved
-            double idleBefore = idlePercent(others.get(0));
-            start(supervisor, "warm", BATCH);
-            long heapBefore = Rounds.heap();
-            List<Double> rates = new ArrayList<>();
-            Duration cpuBefore = cpu(others);
-            int children = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50_000;
-            for (int done = 0; done < children; done += BATCH) {
-                rates.add(start(supervisor, "child-" + done, BATCH));
-            }
-            long cpuMicros = cpu(others).minus(cpuBefore).toMillis() * 1_000 / (rates.size() * (long) BATCH);
-            long heapPerChild = (Rounds.heap() - heapBefore) / (rates.size() * (long) BATCH);
-            double callsPerSecond = callAll(supervisor, children);
-            double idleAfter = idlePercent(others.get(0));
-            double seconds = failover(supervisor, others.get(1), children + BATCH);
-            System.out.printf(
-                    Locale.ROOT,
-                    "BENCHMARK start children=%d starts_per_s=%.0f cpu_us_per_start=%d heap_bytes_per_child=%d calls_per_s=%.0f idle_core_percent_without=%.1f with=%.1f failover_s=%.1f%n",
-                    children + BATCH,
-                    Rounds.median(rates),
-                    cpuMicros,
-                    heapPerChild,
-                    callsPerSecond,
-                    idleBefore,
-                    idleAfter,
-                    seconds);
-        } finally {
-            others.forEach(Process::destroyForcibly);
-            hazelcast.getLifecycleService().terminate();
-        }
+    private final DistributedSupervisor supervisor;
+    private final List<HostProcess> others;
+    private final int children;
+
+    private StartBenchmark(DistributedSupervisor supervisor, List<HostProcess> others, int children) {
+        this.supervisor = supervisor;
+        this.others = others;
+        this.children = children;
     }
 
-    private static double start(DistributedSupervisor supervisor, String prefix, int count) {
+    /**
+     * Arguments: the number of children, a multiple of 10,000, and optionally the seconds to idle. The program itself
+     * starts the other processes, with {@code host}.
+     */
+    public static void main(String[] arguments) throws Exception {
+        HostProcess.endOnFailure();
+        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config(6111));
+        if (HostProcess.is(arguments)) {
+            System.in.read(); // until the first process has measured Hazelcast alone
+            supervisorOn(hazelcast);
+            HostProcess.serve();
+        }
+        List<HostProcess> others =
+                List.of(HostProcess.start(StartBenchmark.class), HostProcess.start(StartBenchmark.class));
+        while (hazelcast.getCluster().getMembers().size() < PROCESSES) {
+            Thread.sleep(50);
+        }
+        hazelcast.getMap("any").get("key"); // assigns the partitions
+        int idleSeconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 0;
+        double alone = idleSeconds > 0 ? idlePercent(idleSeconds) : 0;
+        for (HostProcess other : others) {
+            other.signal();
+        }
+        DistributedSupervisor supervisor = supervisorOn(hazelcast);
+        while (supervisor.nodes().size() < PROCESSES) {
+            Thread.sleep(50);
+        }
+        StartBenchmark benchmark = new StartBenchmark(supervisor, others, Integer.parseInt(arguments[0]));
+        benchmark.run(idleSeconds, alone);
+        HostProcess.end();
+    }
+
+    private static DistributedSupervisor supervisorOn(HazelcastInstance hazelcast) {
+        return DistributedSupervisor.builder(hazelcast)
+                .childType(EchoChild.class)
+                .build();
+    }
+
+    private void run(int idleSeconds, double alone) throws IOException, InterruptedException {
+        if (idleSeconds == 0) {
+            start("warm", WARM_UP);
+            startAll();
+        } else {
+            Figures.print("Hazelcast alone: idle, percent of a core", alone);
+            Figures.print("no children: idle, percent of a core above Hazelcast", idlePercent(idleSeconds) - alone);
+            start("warm", WARM_UP);
+            long heapBefore = Rounds.heap();
+            startAll();
+            print("heap bytes per child", (double) (Rounds.heap() - heapBefore) / children);
+            print("idle, percent of a core above Hazelcast", idlePercent(idleSeconds) - alone);
+            callAll();
+        }
+        failOver();
+    }
+
+    private void startAll() {
+        Duration before = cpu();
+        List<Double> rates = new ArrayList<>();
+        for (int done = 0; done < children; done += BATCH) {
+            rates.add(start("child-" + done, BATCH));
+        }
+        print("starts/s", Rounds.median(rates));
+        print("processor microseconds per start", cpu().minus(before).toMillis() * 1e3 / children);
+    }
+
+    /** Returns the starts per second. */
+    private double start(String prefix, int count) {
         List<ChildSpec> specs = IntStream.range(0, count)
                 .mapToObj(i -> ChildSpec.of(EchoChild.class).name(prefix + "-" + i))
                 .toList();
@@ -89,41 +120,34 @@ public final class StartBenchmark {
         return count / seconds;
     }
 
-    /** Calls each child once. Returns the calls per second. */
-    private static double callAll(DistributedSupervisor supervisor, int children) throws InterruptedException {
+    private void callAll() throws InterruptedException {
         long begin = System.nanoTime();
         Rounds.all(children, i -> supervisor.callAsync("child-" + i / BATCH * BATCH + "-" + i % BATCH, i));
-        return children * 1e9 / (System.nanoTime() - begin);
+        print("first calls/s", children * 1e9 / (System.nanoTime() - begin));
     }
 
-    /** The processor time that this process and the others have used so far. */
-    private static Duration cpu(List<Process> others) {
-        return Stream.concat(Stream.of(ProcessHandle.current()), others.stream().map(Process::toHandle))
-                .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
-                .reduce(Duration.ZERO, Duration::plus);
+    /** The processor time that all processes have used so far. */
+    private Duration cpu() {
+        Duration own = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        return others.stream().map(HostProcess::cpu).reduce(own, Duration::plus);
     }
 
-    /** The CPU load of a process, in percent of one core. */
-    private static double idlePercent(Process process) throws InterruptedException {
-        Thread.sleep(5_000);
-        Duration before = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        Thread.sleep(IDLE.toMillis());
-        Duration after = process.info().totalCpuDuration().orElse(Duration.ZERO);
-        return 100.0 * after.minus(before).toMillis() / IDLE.toMillis();
+    private static double idlePercent(int seconds) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(seconds / 3);
+        return Rounds.load(seconds).applyAsDouble("(supervisor|hz).*");
     }
 
-    private static double failover(DistributedSupervisor supervisor, Process victim, int children)
-            throws InterruptedException {
+    private void failOver() throws IOException, InterruptedException {
+        Thread.sleep(RUN_WELL_MILLIS);
         long begin = System.nanoTime();
-        victim.destroyForcibly();
-        while (supervisor.nodes().size() == PROCESSES || running(supervisor) < children) {
-            Thread.sleep(50);
+        others.get(1).kill();
+        while (EchoChild.RUNNING.get() + others.get(0).running() < WARM_UP + children) {
+            Thread.sleep(20);
         }
-        return (System.nanoTime() - begin) / 1e9;
+        print("failover, seconds", (System.nanoTime() - begin) / 1e9);
     }
 
-    /** Does not use the total, which lacks the children of the killed process until their records are read. */
-    private static long running(DistributedSupervisor supervisor) {
-        return supervisor.operations().overview().children().of(ChildStatus.RUNNING);
+    private void print(String name, double value) {
+        Figures.print(String.format(Locale.ROOT, "%,d children: %s", WARM_UP + children, name), value);
     }
 }
