@@ -178,6 +178,7 @@ final class SimulatedFaults {
             }
         }
         List<SimulatedNode> left = ready();
+        left.removeIf(SimulatedNode::leaving);
         if (left.stream().filter(node -> node.guard().wasConfirmed()).count() < needed
                 && !simulation.scenario.hasPoison()) {
             for (int i = Math.min(left.size(), counted - needed); i < counted; i++) {

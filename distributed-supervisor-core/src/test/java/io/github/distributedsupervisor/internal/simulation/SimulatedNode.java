@@ -100,6 +100,7 @@ final class SimulatedNode {
     private boolean running;
     private boolean over;
     private boolean foreign;
+    private boolean leaving;
     private boolean drained;
     private long endedAt;
     private boolean paused;
@@ -271,6 +272,11 @@ final class SimulatedNode {
         foreign = true;
     }
 
+    /** Whether it was told to leave. Its state changes later, and not during a pause. */
+    boolean leaving() {
+        return leaving;
+    }
+
     /** Whether a drain has reported that all children have left. */
     boolean drained() {
         return drained;
@@ -347,6 +353,7 @@ final class SimulatedNode {
 
     void drain() {
         simulation.trace(id, "LEAVES");
+        leaving = true;
         parts.drain
                 .run(DRAIN, true)
                 .whenCompleteAsync(
