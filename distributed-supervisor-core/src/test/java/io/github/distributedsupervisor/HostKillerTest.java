@@ -35,12 +35,12 @@ class HostKillerTest {
     }
 
     private void startFourNodesAndCounters() {
-        startNodesAndCounters(4, COUNT);
+        startNodesAndCounters(4, 2, COUNT);
     }
 
-    private void startNodesAndCounters(int nodes, int counters) {
+    private void startNodesAndCounters(int nodes, int backups, int counters) {
         cluster = new TestCluster(builder -> builder.childType(HostKillerChild.class)
-                .backupCount(3) // three nodes may crash before Hazelcast has replaced any backup
+                .backupCount(backups)
                 .listener(new SupervisorListener() {
                     @Override
                     public void childQuarantined(ChildId id, String type, List<ChildFailure> failures) {
@@ -171,7 +171,8 @@ class HostKillerTest {
      */
     @Test
     void threeQuickCrashesQuarantineAtMostTwoChildren() {
-        startNodesAndCounters(5, 0); // waits until the partitions are spread
+        // three backups, because three nodes may crash before Hazelcast has replaced any
+        startNodesAndCounters(5, 3, 0);
         int children = Integer.getInteger("stampede.children", 400);
         List<ChildSpec> specs = new ArrayList<>();
         for (int i = 0; i < children; i++) {

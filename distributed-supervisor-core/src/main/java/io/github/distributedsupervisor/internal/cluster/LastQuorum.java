@@ -17,6 +17,20 @@ final class LastQuorum {
     /** Whether this node has got a new id since then. */
     private boolean moved;
 
+    private long askedNanos;
+
+    LastQuorum(long nowNanos) {
+        this.askedNanos = nowNanos;
+    }
+
+    /** Ignores late answers to an earlier request, because they may come from fewer nodes. */
+    void confirmed(Set<String> present, long newAskedNanos) {
+        if (newAskedNanos - askedNanos >= 0) {
+            askedNanos = newAskedNanos;
+            confirmed(present);
+        }
+    }
+
     void confirmed(Set<String> present) {
         nodes.clear();
         nodes.addAll(present);

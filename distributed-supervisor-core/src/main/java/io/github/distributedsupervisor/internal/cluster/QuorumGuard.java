@@ -51,9 +51,8 @@ public class QuorumGuard {
      */
     private final Set<String> unheard = new HashSet<>();
 
-    private final LastQuorum lastQuorum = new LastQuorum();
+    private final LastQuorum lastQuorum;
 
-    private long lastQuorumNanos;
     private boolean informed;
     private boolean clear;
     private volatile Set<String> present = Set.of();
@@ -70,7 +69,7 @@ public class QuorumGuard {
         this.holdMillis = holdOf(length).toMillis();
         this.time = time;
         this.lease = lease;
-        this.lastQuorumNanos = time.nanos();
+        this.lastQuorum = new LastQuorum(time.nanos());
     }
 
     /** How long a node may still run children after its lease was last confirmed: the lease and a margin. */
@@ -324,14 +323,11 @@ public class QuorumGuard {
      * Called when a quorum has confirmed the lease of this node.
      *
      * @param nodes the nodes that were connected when this node asked
-     * @param asked when it asked; late answers to an earlier question must not replace the nodes of a later one
+     * @param asked when it asked
      */
     synchronized void confirmedBy(Set<String> nodes, Lease.Moment asked) {
-        if (asked.nanos() - lastQuorumNanos >= 0) {
-            lastQuorumNanos = asked.nanos();
-            lastQuorum.confirmed(nodes);
-            electorate.departed().keySet().forEach(lastQuorum::left);
-        }
+        lastQuorum.confirmed(nodes, asked.nanos());
+        electorate.departed().keySet().forEach(lastQuorum::left);
     }
 
     /** Whether a quorum has ever confirmed this node. */

@@ -92,7 +92,7 @@ final class FailoverSearch {
         return nowMillis - putOffSince > Math.max(PUT_OFF_MILLIS, records / RECORDS_PER_MILLI);
     }
 
-    void passIsComplete() {
+    void completePassBegins() {
         putOffSince = Long.MAX_VALUE;
     }
 

@@ -99,6 +99,7 @@ final class QuietSweeps {
     /**
      * Called with the records of a complete pass. With many records, the next one comes later, so that an idle node needs
      * the same processor time with any number of children. It still comes before a sleeping child has to wake.
+     *
      * @param moreNodes by how many members the cluster exceeds {@code Settings.directNodes}
      * @param until the runs that are due before this time count as unsettled anyway; in epoch millis
      */

@@ -271,7 +271,7 @@ public final class ReconcileLoop {
     }
 
     private void readAll(Set<Object> mine, boolean sweeps) {
-        search.passIsComplete();
+        search.completePassBegins();
         String self = directory.self();
         List<LocalChild> children = host.snapshot();
         reads.all(mine, coordinated -> {

@@ -72,7 +72,7 @@ class FailoverSearchTest {
         assertThat(search.lastsTooLong(SLICE, 6_000)).isTrue();
         assertThat(search.lastsTooLong(100_000, 6_000)).isFalse();
 
-        search.passIsComplete();
+        search.completePassBegins();
 
         assertThat(search.lastsTooLong(SLICE, 7_000)).isFalse();
     }
