@@ -67,15 +67,31 @@ class CrashedNodeTest {
     void largeClusterSurvivesCrashOfItsRelay() {
         try (TestCluster cluster = TestCluster.of(9, builder -> builder.quorum(Quorum.majority()))) {
             cluster.startCounters(COUNT);
-            // longer than a lease, so that only the relay can have renewed it
-            await().pollDelay(Duration.ofSeconds(6)).until(cluster::allRunning);
             TestCluster.Node relay = Collections.min(cluster.nodes, Comparator.comparing(TestCluster.Node::id));
-
             cluster.nodes.remove(relay);
+            awaitThatItRelays(relay, cluster.nodes);
+
             relay.crash();
 
             await().until(() -> cluster.children().size() == COUNT && cluster.allRunning());
         }
+    }
+
+    /** Without a relay, all nodes would get about the same number of requests. */
+    private static void awaitThatItRelays(TestCluster.Node relay, List<TestCluster.Node> others) {
+        await().until(() -> {
+            long own = operationsOf(relay);
+            long theirs =
+                    others.stream().mapToLong(CrashedNodeTest::operationsOf).sum();
+            await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+            long usual =
+                    (others.stream().mapToLong(CrashedNodeTest::operationsOf).sum() - theirs) / others.size();
+            return operationsOf(relay) - own > 2 * usual;
+        });
+    }
+
+    private static long operationsOf(TestCluster.Node node) {
+        return Util.getNodeEngine(node.hazelcast()).getOperationService().getExecutedOperationCount();
     }
 
     @Test

@@ -152,6 +152,21 @@ class LargeClusterTest {
         assertThat(deaf.directory().view().stateOf(changing.id())).isEqualTo(NodeState.RESTING);
     }
 
+    /** No majority tells it that they know what it knows. */
+    @Test
+    void nodeThatReachesNoRelayAnnouncesToAll() {
+        start(LARGE);
+        SimulatedNode node = nodes.get(1);
+        simulation.network.cut(node, nodes.get(0));
+        run(LEASE);
+        List<NodeRequest.Kind> sent = new ArrayList<>();
+        node.transport().watch(request -> sent.add(request.kind()));
+
+        run(Simulation.SWEEP);
+
+        assertThat(sent).filteredOn(NodeRequest.Kind.ANNOUNCE::equals).hasSizeGreaterThanOrEqualTo(LARGE - 1);
+    }
+
     @Test
     void newNumberOfChildrenIsAnnounced() {
         start(LARGE);
