@@ -15,6 +15,7 @@ public record Shutdown(Mode mode, Duration timeout) {
     /** The default timeout: five seconds, as in Erlang's supervisors. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final Shutdown DEFAULT = new Shutdown(Mode.TIMEOUT, DEFAULT_TIMEOUT);
     private static final Shutdown INFINITY = new Shutdown(Mode.INFINITY, Duration.ZERO);
     private static final Shutdown BRUTAL_KILL = new Shutdown(Mode.BRUTAL_KILL, Duration.ZERO);
 
@@ -49,7 +50,7 @@ public record Shutdown(Mode mode, Duration timeout) {
      * @return the shutdown
      */
     public static Shutdown timeout(Duration timeout) {
-        return new Shutdown(Mode.TIMEOUT, timeout);
+        return DEFAULT_TIMEOUT.equals(timeout) ? DEFAULT : new Shutdown(Mode.TIMEOUT, timeout);
     }
 
     /**

@@ -35,7 +35,6 @@ public final class ChildProcess implements RunningChild {
     private final ProcessServices services;
     private final ChildTimers timers;
     private final ChildInstance instance;
-    private volatile LogContext logContext;
     private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Object threadLock = new Object();
@@ -67,7 +66,6 @@ public final class ChildProcess implements RunningChild {
         this.services = services;
         this.timers = new ChildTimers(services.scheduler(), this::wake);
         this.instance = new ChildInstance(this, new ProcessContext(this, services, timers), maker, services);
-        this.logContext = new LogContext(services.name(), name, incarnation);
     }
 
     @Override
@@ -83,7 +81,6 @@ public final class ChildProcess implements RunningChild {
     @Override
     public void continueAs(long newIncarnation) {
         incarnation = newIncarnation;
-        logContext = new LogContext(services.name(), name, newIncarnation);
         instance.continuedAs(newIncarnation);
     }
 
@@ -314,7 +311,8 @@ public final class ChildProcess implements RunningChild {
         }
         late = over;
         try {
-            for (int i = 0; (i < MESSAGES_PER_TURN || over) && step(); i++) {
+            LogContext log = new LogContext(services.name(), name, incarnation);
+            for (int i = 0; (i < MESSAGES_PER_TURN || over) && step(log); i++) {
                 Thread.interrupted();
             }
         } finally {
@@ -339,8 +337,8 @@ public final class ChildProcess implements RunningChild {
     }
 
     /** Runs one order, timer or message. Returns false when there is nothing to do. */
-    private boolean step() {
-        logContext.enter(); // each time, because the child's code may have cleared the MDC
+    private boolean step(LogContext log) {
+        log.enter(); // each time, because the child's code may have cleared the MDC
         boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
         if (startMustWait(permitted)) {
             return false;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,8 +19,11 @@ final class ChildTimers {
 
     private final ScheduledExecutorService scheduler;
     private final Runnable wake;
-    private final Queue<Timer> due = new ConcurrentLinkedQueue<>();
-    private final Set<Timer> active = ConcurrentHashMap.newKeySet();
+
+    // created on first use, because most children have no timers
+    private volatile @Nullable Queue<Timer> due;
+    private volatile Set<Timer> active = Collections.emptySet();
+
     private volatile boolean closed;
 
     ChildTimers(ScheduledExecutorService scheduler, Runnable wake) {
@@ -41,7 +45,7 @@ final class ChildTimers {
 
         void fire() {
             if (!cancelled && waiting.compareAndSet(false, true)) {
-                due.add(this);
+                prepare().add(this);
                 wake.run();
             }
         }
@@ -88,6 +92,7 @@ final class ChildTimers {
     }
 
     private Timer register(Timer timer, Supplier<Future<?>> schedule) {
+        prepare();
         active.add(timer); // first, because it can fire at once
         try {
             timer.future = schedule.get();
@@ -101,17 +106,29 @@ final class ChildTimers {
         return timer;
     }
 
+    /** Creates the collections if they do not exist. Returns the queue of the timers that are due. */
+    private synchronized Queue<Timer> prepare() {
+        Queue<Timer> queue = due;
+        if (queue == null) {
+            active = ConcurrentHashMap.newKeySet();
+            queue = new ConcurrentLinkedQueue<>();
+            due = queue;
+        }
+        return queue;
+    }
+
     boolean anyActive() {
         return !active.isEmpty() || anyDue();
     }
 
     boolean anyDue() {
-        return !due.isEmpty();
+        Queue<Timer> queue = due;
+        return queue != null && !queue.isEmpty();
     }
 
     /** Runs the next timer that is due, on the child's thread. */
     void runNext() {
-        Timer timer = due.poll();
+        Timer timer = prepare().poll();
         if (timer != null) {
             timer.run();
         }
@@ -120,6 +137,8 @@ final class ChildTimers {
     void close() {
         closed = true;
         active.forEach(Timer::cancel);
-        due.clear();
+        if (anyDue()) {
+            prepare().clear();
+        }
     }
 }

@@ -53,7 +53,7 @@ public class TakenNames {
         note(records, lookedAt);
     }
 
-    private void note(List<ChildRecord> records, long nowMillis) {
+    private void note(List<ChildRecord> records, Long nowMillis) { // boxed once for all names
         for (ChildRecord record : records) {
             missing.remove(record.name());
             if (record.live()) {

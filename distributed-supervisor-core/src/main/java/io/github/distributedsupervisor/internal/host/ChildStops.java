@@ -64,7 +64,7 @@ public final class ChildStops {
         } else {
             boolean waitsForRestart = child.stage == HostedChild.Stage.BACKING_OFF;
             child.stage = HostedChild.Stage.LEAVING;
-            child.startWaiters.add(replyTo);
+            child.awaitStart(replyTo);
             if (waitsForRestart) {
                 host.removeForGood(child, null, NodeReply.ok(child.record.incarnation()));
             } else {

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +75,12 @@ public final class HostedChild {
     /** Whether it has left this node. A change of its record may still be in progress. */
     boolean gone;
 
-    final List<Consumer<NodeReply>> startWaiters = new ArrayList<>(1);
-    private final List<Runnable> deferred = new ArrayList<>();
-    private final Deque<Runnable> changes = new ArrayDeque<>(1);
+    // these lists are empty most of the time, and then take no memory
+    private List<Consumer<NodeReply>> startWaiters = List.of();
+    private List<Runnable> deferred = List.of();
+
+    /** The change of the record that is being written, and those that wait for it; null when there is none. */
+    private @Nullable Deque<Runnable> changes;
 
     HostedChild(ChildRecord record, StartReason startReason, Mailbox mailbox, RunningChild process) {
         this.name = record.name();
@@ -130,40 +134,55 @@ public final class HostedChild {
         if (settled()) {
             action.run();
         } else {
-            deferred.add(action);
+            deferred = with(deferred, action);
         }
     }
 
     /** Runs the waiting actions. Called when the child becomes settled and when it has left this node. */
     void runDeferred() {
-        List<Runnable> actions = List.copyOf(deferred);
-        deferred.clear();
+        List<Runnable> actions = deferred;
+        deferred = List.of();
         actions.forEach(Runnable::run);
     }
 
     /** Runs a change of the record when the earlier ones are written. It must call {@link #turnIsOver} at its end. */
     void inTurn(Runnable change) {
-        changes.add(change);
-        if (changes.size() == 1) {
+        Deque<Runnable> turns = changes == null ? new ArrayDeque<>(1) : changes;
+        changes = turns;
+        turns.add(change);
+        if (turns.size() == 1) {
             change.run();
         }
     }
 
     void turnIsOver() {
-        changes.remove();
-        Runnable next = changes.peek();
-        if (next != null) {
-            next.run();
+        Deque<Runnable> turns = Objects.requireNonNull(changes);
+        turns.remove();
+        if (turns.isEmpty()) {
+            changes = null;
+        } else {
+            turns.element().run();
         }
     }
 
+    /** Keeps the consumer of a reply until {@link #answerStart}. */
+    void awaitStart(Consumer<NodeReply> replyTo) {
+        startWaiters = with(startWaiters, replyTo);
+    }
+
     void answerStart(NodeReply reply) {
-        List<Consumer<NodeReply>> waiters = List.copyOf(startWaiters);
-        startWaiters.clear();
+        List<Consumer<NodeReply>> waiters = startWaiters;
+        startWaiters = List.of();
         waiters.forEach(waiter -> waiter.accept(reply));
     }
 
     boolean isCurrent(RunningChild candidate) {
         return process == candidate;
+    }
+
+    private static <T> List<T> with(List<T> list, T last) {
+        List<T> longer = list.isEmpty() ? new ArrayList<>(1) : list;
+        longer.add(last);
+        return longer;
     }
 }

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
+import io.github.distributedsupervisor.internal.records.WireValues.Input;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map.Entry;
@@ -135,11 +136,12 @@ final class CompareAndSet
 
     @Override
     public void readData(ObjectDataInput in) throws IOException {
+        Input values = new Input(in);
         expectedRevision = in.readLong();
-        expectedChange = expectedRevision == ABSENT ? null : WireValues.readId(in);
+        expectedChange = expectedRevision == ABSENT ? null : values.readId();
         update = RecordValue.complete(in.readObject());
-        present = Set.copyOf(WireValues.readAll(in, WireValues::readId));
-        absent = Set.copyOf(WireValues.readAll(in, WireValues::readId));
+        present = Set.copyOf(values.readAll(Input::readId));
+        absent = Set.copyOf(values.readAll(Input::readId));
     }
 
     /** Applies a change on a backup: sets the value that the owner of the record has set. */

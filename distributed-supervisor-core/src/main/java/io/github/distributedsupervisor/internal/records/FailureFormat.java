@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.internal.records;
 
-import static io.github.distributedsupervisor.internal.records.WireValues.readAll;
-import static io.github.distributedsupervisor.internal.records.WireValues.readText;
-import static io.github.distributedsupervisor.internal.records.WireValues.requireText;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeAll;
+import static io.github.distributedsupervisor.internal.records.WireValues.writeNumber;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.records.WireValues.Input;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -18,38 +17,47 @@ public final class FailureFormat {
     private FailureFormat() {}
 
     public static void write(ChildFailure failure, DataOutput out) throws IOException {
-        out.writeLong(failure.at().toEpochMilli());
-        out.writeLong(failure.incarnation());
+        writeNumber(failure.at().toEpochMilli(), out);
+        writeNumber(failure.incarnation(), out);
         writeText(failure.type(), out);
         writeText(failure.message(), out);
         writeText(failure.stack(), out);
     }
 
     public static ChildFailure read(DataInput in) throws IOException {
+        return read(new Input(in));
+    }
+
+    private static ChildFailure read(Input in) throws IOException {
         return new ChildFailure(
-                Instant.ofEpochMilli(in.readLong()), in.readLong(), requireText(in), requireText(in), requireText(in));
+                Instant.ofEpochMilli(in.readLong()),
+                in.readLong(),
+                in.requireText(),
+                in.requireText(),
+                in.requireText());
     }
 
     static void write(RestartHistory history, DataOutput out) throws IOException {
-        out.writeInt(history.restarts());
-        out.writeInt(history.failures());
-        writeAll(history.recent(), (time, to) -> to.writeLong(time), out);
+        writeNumber(history.restarts(), out);
+        writeNumber(history.failures(), out);
+        writeAll(history.recent(), WireValues::writeNumber, out);
         writeAll(history.lastFailures(), FailureFormat::write, out);
         PoisonSuspicion suspicion = history.suspicion();
-        out.writeInt(suspicion.deaths());
+        writeNumber(suspicion.deaths(), out);
         writeText(suspicion.node(), out);
-        out.writeLong(suspicion.ranMillis());
+        writeNumber(suspicion.ranMillis(), out);
         out.writeBoolean(suspicion.trusted());
-        out.writeLong(history.movedAt());
+        writeNumber(history.movedAt(), out);
     }
 
-    static RestartHistory readHistory(DataInput in) throws IOException {
-        return new RestartHistory(
+    static RestartHistory readHistory(Input in) throws IOException {
+        RestartHistory history = new RestartHistory(
                 in.readInt(),
                 in.readInt(),
-                readAll(in, DataInput::readLong),
-                readAll(in, FailureFormat::read),
-                new PoisonSuspicion(in.readInt(), readText(in), in.readLong(), in.readBoolean()),
+                in.readAll(Input::readLong),
+                in.readAll(FailureFormat::read),
+                new PoisonSuspicion(in.readInt(), in.readText(), in.readLong(), in.readBoolean()),
                 in.readLong());
+        return WireValues.shared(RestartHistory.NONE, history);
     }
 }

@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.internal.records;
 
-import static io.github.distributedsupervisor.internal.records.WireValues.readBytes;
-import static io.github.distributedsupervisor.internal.records.WireValues.readId;
-import static io.github.distributedsupervisor.internal.records.WireValues.readText;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeBytes;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeId;
+import static io.github.distributedsupervisor.internal.records.WireValues.writeNumber;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
+import io.github.distributedsupervisor.internal.records.WireValues.Input;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -22,7 +21,7 @@ import java.io.UncheckedIOException;
  */
 final class RecordFormat {
 
-    private static final byte VERSION = 1;
+    private static final byte VERSION = 2;
 
     private RecordFormat() {}
 
@@ -43,35 +42,36 @@ final class RecordFormat {
     static void write(ChildRecord record, DataOutput out) throws IOException {
         out.writeByte(VERSION);
         SpecFormat.write(record.spec(), out);
-        out.writeLong(record.revision());
+        writeNumber(record.revision(), out);
         writeId(record.changeId(), out);
         out.writeByte(record.phase().ordinal());
         writeText(record.host(), out);
         writeText(record.target(), out);
-        out.writeLong(record.incarnation());
+        writeNumber(record.incarnation(), out);
         writeId(record.startId(), out);
         out.writeBoolean(record.established());
         writeBytes(record.state(), out);
         FailureFormat.write(record.history(), out);
-        out.writeLong(record.changedAt());
+        writeNumber(record.changedAt(), out);
     }
 
-    static ChildRecord read(DataInput in) throws IOException {
-        byte version = in.readByte();
-        if (version != VERSION) {
+    static ChildRecord read(DataInput data) throws IOException {
+        byte version = data.readByte();
+        if (version < 1 || version > VERSION) {
             throw new IOException("this node cannot read child records of format " + version + "; upgrade it");
         }
+        Input in = new Input(data, version == 1);
         return new ChildRecord(
                 SpecFormat.read(in),
                 in.readLong(),
-                readId(in),
+                in.readId(),
                 Phase.values()[in.readByte()],
-                readText(in),
-                readText(in),
+                in.readText(),
+                in.readText(),
                 in.readLong(),
-                readId(in),
+                in.readId(),
                 in.readBoolean(),
-                readBytes(in),
+                in.readBytes(),
                 FailureFormat.readHistory(in),
                 in.readLong());
     }

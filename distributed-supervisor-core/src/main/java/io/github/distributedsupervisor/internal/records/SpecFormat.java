@@ -1,11 +1,9 @@
 package io.github.distributedsupervisor.internal.records;
 
-import static io.github.distributedsupervisor.internal.records.WireValues.readAll;
-import static io.github.distributedsupervisor.internal.records.WireValues.readBytes;
-import static io.github.distributedsupervisor.internal.records.WireValues.readText;
-import static io.github.distributedsupervisor.internal.records.WireValues.requireText;
+import static io.github.distributedsupervisor.internal.records.WireValues.shared;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeAll;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeBytes;
+import static io.github.distributedsupervisor.internal.records.WireValues.writeNumber;
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
 import io.github.distributedsupervisor.NodePin;
@@ -15,6 +13,7 @@ import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.records.WireValues.Input;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -37,62 +36,61 @@ public final class SpecFormat {
         writeBytes(spec.arguments(), out);
         out.writeByte(spec.restart().ordinal());
         out.writeByte(spec.shutdown().mode().ordinal());
-        out.writeLong(spec.shutdown().timeout().toMillis());
-        out.writeInt(spec.intensity().maxRestarts());
-        out.writeLong(spec.intensity().within().toMillis());
+        writeNumber(spec.shutdown().timeout().toMillis(), out);
+        writeNumber(spec.intensity().maxRestarts(), out);
+        writeNumber(spec.intensity().within().toMillis(), out);
         NodePin pin = spec.pin();
         writeText(pin == null ? null : pin.node(), out);
         out.writeBoolean(pin != null && pin.required());
-        out.writeLong(spec.passivateMillis());
+        writeNumber(spec.passivateMillis(), out);
         writeAll(spec.answers(), WireValues::writeText, out);
         writeAll(spec.runs(), SpecFormat::writeRun, out);
         out.writeBoolean(spec.paused());
     }
 
     public static StoredSpec read(DataInput in) throws IOException {
+        return read(new Input(in));
+    }
+
+    static StoredSpec read(Input in) throws IOException {
         return new StoredSpec(
-                requireText(in),
-                requireText(in),
-                Objects.requireNonNull(readBytes(in)),
+                in.requireText(),
+                in.requireText(),
+                Objects.requireNonNull(in.readBytes()),
                 Restart.values()[in.readByte()],
                 shared(
                         USUAL_SHUTDOWN,
                         new Shutdown(Shutdown.Mode.values()[in.readByte()], Duration.ofMillis(in.readLong()))),
                 shared(RestartIntensity.DEFAULT, new RestartIntensity(in.readInt(), Duration.ofMillis(in.readLong()))),
-                pin(readText(in), in.readBoolean()),
+                pin(in.readText(), in.readBoolean()),
                 in.readLong(),
-                Set.copyOf(readAll(in, WireValues::requireText)),
-                List.copyOf(readAll(in, SpecFormat::readRun)),
+                Set.copyOf(in.readAll(Input::requireText)),
+                List.copyOf(in.readAll(SpecFormat::readRun)),
                 in.readBoolean());
-    }
-
-    /** Lets all children with the usual value share one object. */
-    private static <T> T shared(T usual, T read) {
-        return usual.equals(read) ? usual : read;
     }
 
     private static void writeRun(PlannedRun run, DataOutput out) throws IOException {
         writeText(run.name(), out);
         writeText(run.schedule(), out);
         out.writeByte(run.missed().ordinal());
-        out.writeLong(run.next());
+        writeNumber(run.next(), out);
         PastRun last = run.last();
         out.writeBoolean(last != null);
         if (last != null) {
-            out.writeLong(last.scheduledFor());
-            out.writeLong(last.firedAt());
-            out.writeLong(last.endedAt());
+            writeNumber(last.scheduledFor(), out);
+            writeNumber(last.firedAt(), out);
+            writeNumber(last.endedAt(), out);
             writeText(last.failure(), out);
         }
     }
 
-    private static PlannedRun readRun(DataInput in) throws IOException {
+    private static PlannedRun readRun(Input in) throws IOException {
         return new PlannedRun(
-                requireText(in),
-                requireText(in),
+                in.requireText(),
+                in.requireText(),
                 Missed.values()[in.readByte()],
                 in.readLong(),
-                in.readBoolean() ? new PastRun(in.readLong(), in.readLong(), in.readLong(), readText(in)) : null);
+                in.readBoolean() ? new PastRun(in.readLong(), in.readLong(), in.readLong(), in.readText()) : null);
     }
 
     private static @Nullable NodePin pin(@Nullable String node, boolean required) {

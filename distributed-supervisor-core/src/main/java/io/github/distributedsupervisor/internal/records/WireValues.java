@@ -13,11 +13,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the basic values in the formats of records. Stores keep these formats on disk, so never change them.
+ * Writes and reads the basic values in the formats of records. Stores keep these formats on disk, so a change needs a
+ * new version of {@link RecordFormat}.
  */
 final class WireValues {
 
     private static final int ABSENT = -1;
+
     /** The largest accepted length. A damaged length above this could use up the memory of the node. */
     private static final int LARGEST = 256 << 20;
 
@@ -30,62 +32,34 @@ final class WireValues {
 
     /** Reads the value that a {@link Writer} has written. */
     interface Reader<T> {
-        T read(DataInput in) throws IOException;
+        T read(Input in) throws IOException;
+    }
+
+    /** Writes seven bits in each byte, the lowest first. The eighth bit says that another byte follows. */
+    static void writeNumber(long number, DataOutput out) throws IOException {
+        long rest = number;
+        for (; rest >>> 7 != 0; rest >>>= 7) {
+            out.writeByte((int) rest | 0x80);
+        }
+        out.writeByte((int) rest);
     }
 
     static <T> void writeAll(Collection<T> values, Writer<T> writer, DataOutput out) throws IOException {
-        out.writeInt(values.size());
+        writeNumber(values.size(), out);
         for (T value : values) {
             writer.write(value, out);
         }
     }
 
-    static <T> List<T> readAll(DataInput in, Reader<T> reader) throws IOException {
-        int count = in.readInt();
-        if (count == 0) {
-            return List.of();
-        }
-        List<T> values = new ArrayList<>();
-        for (int left = count; left > 0; left--) {
-            values.add(reader.read(in));
-        }
-        return values;
-    }
-
     static void writeBytes(byte @Nullable [] bytes, DataOutput out) throws IOException {
-        if (bytes == null) {
-            out.writeInt(ABSENT);
-        } else {
-            out.writeInt(bytes.length);
+        writeNumber((bytes == null ? ABSENT : bytes.length) + 1, out);
+        if (bytes != null) {
             out.write(bytes);
         }
     }
 
-    static byte @Nullable [] readBytes(DataInput in) throws IOException {
-        int length = in.readInt();
-        if (length == ABSENT) {
-            return null;
-        }
-        boolean tooLong = in instanceof InputStream rest && length > rest.available();
-        if (length < 0 || tooLong || length > LARGEST) {
-            throw new IOException("damaged record: invalid length " + length);
-        }
-        byte[] bytes = new byte[length];
-        in.readFully(bytes);
-        return bytes;
-    }
-
     static void writeText(@Nullable String text, DataOutput out) throws IOException {
         writeBytes(text == null ? null : text.getBytes(StandardCharsets.UTF_8), out);
-    }
-
-    static @Nullable String readText(DataInput in) throws IOException {
-        byte[] bytes = readBytes(in);
-        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    static String requireText(DataInput in) throws IOException {
-        return Objects.requireNonNull(readText(in));
     }
 
     static void writeId(UUID id, DataOutput out) throws IOException {
@@ -93,7 +67,83 @@ final class WireValues {
         out.writeLong(id.getLeastSignificantBits());
     }
 
-    static UUID readId(DataInput in) throws IOException {
-        return new UUID(in.readLong(), in.readLong());
+    /** Lets all children with the usual value share one object. */
+    static <T> T shared(T usual, T read) {
+        return usual.equals(read) ? usual : read;
+    }
+
+    /** @param fixedWidth whether each number takes four or eight bytes, as in version 1 of the records */
+    record Input(DataInput data, boolean fixedWidth) {
+
+        Input(DataInput data) {
+            this(data, false);
+        }
+
+        long readLong() throws IOException {
+            if (fixedWidth) {
+                return data.readLong();
+            }
+            long number = 0;
+            for (int shift = 0; shift < Long.SIZE; shift += 7) {
+                byte next = data.readByte();
+                number |= (next & 0x7FL) << shift;
+                if (next >= 0) {
+                    return number;
+                }
+            }
+            throw new IOException("damaged record: a number has no end");
+        }
+
+        int readInt() throws IOException {
+            return fixedWidth ? data.readInt() : (int) readLong();
+        }
+
+        byte readByte() throws IOException {
+            return data.readByte();
+        }
+
+        boolean readBoolean() throws IOException {
+            return data.readBoolean();
+        }
+
+        <T> List<T> readAll(Reader<T> reader) throws IOException {
+            int count = readInt();
+            if (count == 0) {
+                return List.of();
+            }
+            List<T> values = new ArrayList<>();
+            for (int left = count; left > 0; left--) {
+                values.add(reader.read(this));
+            }
+            return values;
+        }
+
+        byte @Nullable [] readBytes() throws IOException {
+            int length = fixedWidth ? readInt() : readInt() - 1;
+            if (length == ABSENT) {
+                return null;
+            }
+            boolean tooLong = data instanceof InputStream rest && length > rest.available();
+            if (length < 0 || tooLong || length > LARGEST) {
+                throw new IOException("damaged record: invalid length " + length);
+            }
+            byte[] bytes = new byte[length];
+            data.readFully(bytes);
+            return bytes;
+        }
+
+        @Nullable
+        String readText() throws IOException {
+            byte[] bytes = readBytes();
+            return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+        }
+
+        String requireText() throws IOException {
+            return Objects.requireNonNull(readText());
+        }
+
+        UUID readId() throws IOException {
+            return new UUID(data.readLong(), data.readLong());
+        }
     }
 }

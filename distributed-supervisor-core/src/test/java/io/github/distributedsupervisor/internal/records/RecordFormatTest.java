@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that the format of the records does not change by mistake, because stores keep records for a long time. */
 class RecordFormatTest {
@@ -80,12 +82,50 @@ class RecordFormatTest {
             + "00000001000000066e6f64652d6300000000000004d200" // suspicion
             + "000001a1ee565e00000001a1ee565e01"; // last move, last change
 
-    @Test
-    void readsAndWritesVersion1() throws IOException {
-        assertThat(RecordFormat.fromBytes(HexFormat.of().parseHex(VERSION_1)))
+    /** Version 2 has the same fields. Its numbers have seven bits in each byte, and its lengths are one higher. */
+    private static final String VERSION_2 = "02"
+            + "05726f6f6d07726f6f6d2d3104010203" // type, name, arguments
+            + "0100d20907a846" // restart, shutdown, restart intensity
+            + "086e6f64652dc3a901e0d4030104612e42" // pin, idle time, answers
+            + "02" // two planned runs
+            + "0562696c6c0e30203020362031202a202a205a0180bcd9f29e34" // a schedule
+            + "01c8a4d9f29e34b0acd9f29e3498b4d9f29e34046f6464" // its last run
+            + "0b747269616c2d6f766572010081bcd9f29e3400" // a reminder, without a last run
+            + "01" // paused
+            + "050000000000000001000000000000000204" // revision, change id, phase
+            + "00076e6f64652d62" // no host, target
+            + "80bcd9f29e340000000000000003000000000000000401030908" // incarnation, start id, has run, state
+            + "0102020b0c" // restarts
+            + "01040504612e42" // a failure
+            + "0762726f6b656e09617420612e422e63" // its message and stack
+            + "01076e6f64652d63d20900" // suspicion
+            + "80bcd9f29e3481bcd9f29e34"; // last move, last change
+
+    @ParameterizedTest
+    @ValueSource(strings = {VERSION_1, VERSION_2})
+    void readsEachVersion(String hex) throws IOException {
+        assertThat(RecordFormat.fromBytes(HexFormat.of().parseHex(hex)))
                 .usingRecursiveComparison()
                 .isEqualTo(RECORD);
-        assertThat(HexFormat.of().formatHex(RecordFormat.toBytes(RECORD))).isEqualTo(VERSION_1);
+    }
+
+    @Test
+    void writesVersion2() {
+        assertThat(HexFormat.of().formatHex(RecordFormat.toBytes(RECORD))).isEqualTo(VERSION_2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 127, 128, Integer.MAX_VALUE, Long.MAX_VALUE, -1, Long.MIN_VALUE})
+    void anyNumberIsReadAsWritten(long number) throws IOException {
+        byte[] bytes = RecordFormat.toBytes(RECORD.withRevision(number));
+
+        assertThat(RecordFormat.fromBytes(bytes).revision()).isEqualTo(number);
+    }
+
+    @Test
+    void refusesNumberWithoutEnd() {
+        assertThatThrownBy(() -> RecordFormat.fromBytes(HexFormat.of().parseHex("02" + "ff".repeat(20))))
+                .hasMessageContaining("damaged record");
     }
 
     @Test
