@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.FAILOVER;
-import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.HEAP;
-import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.IDLE;
-import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.PEKKO;
-import static io.github.distributedsupervisor.benchmarks.PeersBenchmark.RAW;
+import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.FAILOVER;
+import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.HEAP;
+import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.IDLE;
+import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.PEKKO;
+import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.RAW;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,13 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
  * Compares this library with Pekko, with raw Hazelcast operations and with another build of itself. Runs each benchmark
- * in new processes. Prints a table of medians and a {@code RATIO} line for each comparison.
+ * in new processes. Prints a table of medians, and a {@code RATIO} line for each comparison with Pekko or raw operations.
  */
 public final class CompareBenchmark {
 
@@ -44,6 +45,9 @@ public final class CompareBenchmark {
             benchmark.builds.add(new Build("before", withLibraryOf(other, own), new Figures()));
         }
         benchmark.builds.add(now);
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         benchmark.measure(options.contains("--quick"));
         benchmark.printTable();
         benchmark.builds.forEach(CompareBenchmark::printRatios);
@@ -62,7 +66,11 @@ public final class CompareBenchmark {
         try (FileSystem from = FileSystems.newFileSystem(other);
                 FileSystem to = FileSystems.newFileSystem(mixed);
                 Stream<Path> files = Files.walk(from.getPath("/"))) {
-            for (Path file : files.filter(CompareBenchmark::isOfLibrary).toList()) {
+            List<Path> library = files.filter(CompareBenchmark::isOfLibrary).toList();
+            if (library.isEmpty()) {
+                throw new IllegalArgumentException(other + " does not contain this library");
+            }
+            for (Path file : library) {
                 Path copy = to.getPath(file.toString());
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
@@ -79,20 +87,22 @@ public final class CompareBenchmark {
     }
 
     private void measure(boolean quick) throws IOException, InterruptedException {
-        run(PeersBenchmark.class, quick ? "3" : "15");
+        run(0, PekkoBenchmark.class, quick ? "3" : "15");
         for (int round = 0; round < (quick ? 1 : 5); round++) {
-            run(StartBenchmark.class, "10000");
+            run(round, StartBenchmark.class, "10000");
             if (!quick) {
-                run(StartBenchmark.class, "60000");
-                run(StartBenchmark.class, "100000", "6");
+                run(round, StartBenchmark.class, "60000");
+                run(round, StartBenchmark.class, "100000", "6");
             }
-            run(RebalanceBenchmark.class);
+            run(round, RebalanceBenchmark.class);
         }
     }
 
-    /** Runs a benchmark once with each build. */
-    private void run(Class<?> benchmark, String... arguments) throws IOException, InterruptedException {
-        for (Build build : builds) {
+    /** Runs a benchmark once with each build. The builds take turns at being first. */
+    private void run(int round, Class<?> benchmark, String... arguments) throws IOException, InterruptedException {
+        List<Build> inTurn = new ArrayList<>(builds);
+        Collections.rotate(inTurn, round);
+        for (Build build : inTurn) {
             Process process = HostProcess.java(build.jar().toString(), benchmark, arguments)
                     .redirectErrorStream(true)
                     .start();
@@ -111,13 +121,21 @@ public final class CompareBenchmark {
     private void printTable() {
         System.out.printf("%-60s", "median (least to most)");
         builds.forEach(build -> System.out.printf("%12s %-28s", build.name(), ""));
-        System.out.println();
+        System.out.println(builds.size() > 1 ? "now / before" : "");
         for (String name : builds.get(0).figures().names()) {
             System.out.printf("%-60s", name);
             for (Build build : builds) {
                 List<Double> values = build.figures().of(name).stream().sorted().toList();
                 String range = "(" + text(values.get(0)) + " to " + text(values.get(values.size() - 1)) + ")";
                 System.out.printf("%12s %-28s", text(Rounds.median(values)), range);
+            }
+            if (builds.size() > 1) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "%.2f",
+                        Figures.ratio(
+                                builds.get(1).figures().of(name),
+                                builds.get(0).figures().of(name)));
             }
             System.out.println();
         }

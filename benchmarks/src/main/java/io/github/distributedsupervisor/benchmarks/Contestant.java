@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.benchmarks;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A library that {@link CompareBenchmark} measures, on two processes. */
+/** A library that {@link PekkoBenchmark} measures, on two processes. */
 interface Contestant {
 
     /** How many objects of each process are called. */

@@ -5,12 +5,16 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Another process of a benchmark, which runs the same program. It ends with the process that has started it. */
 final class HostProcess {
 
     private static final String HOST = "host";
     private static final String RUNNING = "running ";
+    private static final long LONGEST_MINUTES = 30;
 
     private final Process process;
 
@@ -20,7 +24,7 @@ final class HostProcess {
 
     static HostProcess start(Class<?> benchmark) throws IOException {
         return new HostProcess(java(System.getProperty("java.class.path"), benchmark, HOST)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
     }
 
@@ -47,7 +51,7 @@ final class HostProcess {
         end();
     }
 
-    /** Sends a byte to the input of this process. */
+    /** Lets this process continue when it waits for a byte of input. */
     void signal() throws IOException {
         process.getOutputStream().write(0);
         process.getOutputStream().flush();
@@ -78,12 +82,19 @@ final class HostProcess {
         end(0);
     }
 
-    /** Lets an exception of the current thread end the processes. The threads of Hazelcast would keep them alive. */
+    /**
+     * Ends the processes when the current thread throws an exception, or when the benchmark takes too long. The threads of
+     * Hazelcast would keep them alive.
+     */
     static void endOnFailure() {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+        Thread.UncaughtExceptionHandler fail = (thread, failure) -> {
             failure.printStackTrace();
             end(1);
-        });
+        };
+        Thread main = Thread.currentThread();
+        main.setUncaughtExceptionHandler(fail);
+        CompletableFuture.delayedExecutor(LONGEST_MINUTES, TimeUnit.MINUTES, Runnable::run)
+                .execute(() -> fail.uncaughtException(main, new TimeoutException("the benchmark hangs")));
     }
 
     private static void end(int status) {

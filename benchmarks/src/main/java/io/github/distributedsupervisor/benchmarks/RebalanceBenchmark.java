@@ -10,7 +10,10 @@ import io.github.distributedsupervisor.SupervisedChild;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Lets a second process join, and prints how long it takes until half of the children have moved there. */
+/**
+ * Lets a second process join, so that half of 20,000 children move there with their states. Prints the moves per second,
+ * from the first arrival to the last.
+ */
 public final class RebalanceBenchmark {
 
     private static final int CHILDREN = 20_000;
@@ -53,14 +56,18 @@ public final class RebalanceBenchmark {
             Thread.sleep(50);
         }
         long begin = System.nanoTime();
-        PartitionService partitions = hazelcast.getPartitionService();
-        long moves = names.stream()
-                .filter(name -> !partitions.getPartition(name).getOwner().localMember())
-                .count();
-        while (other.running() < moves) {
-            Thread.sleep(50);
+        while (other.running() < CHILDREN * 0.45 || other.running() < CHILDREN - own(hazelcast, names)) {
+            Thread.sleep(100);
         }
-        Figures.print("10,000 children move to a new node, seconds", (System.nanoTime() - begin) / 1e9);
+        Figures.print("a node joins: moves/s", other.running() * 1e9 / (System.nanoTime() - begin));
         HostProcess.end();
+    }
+
+    /** How many of the names belong to this process: about half, once Hazelcast has moved the partitions. */
+    private static long own(HazelcastInstance hazelcast, List<String> names) {
+        PartitionService partitions = hazelcast.getPartitionService();
+        return names.stream()
+                .filter(name -> partitions.getPartition(name).getOwner().localMember())
+                .count();
     }
 }

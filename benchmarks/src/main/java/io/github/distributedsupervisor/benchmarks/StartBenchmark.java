@@ -27,8 +27,11 @@ public final class StartBenchmark {
     private static final int WARM_UP = 3_000;
     private static final int BATCH = 10_000;
 
-    /** A child that has run for less time may have killed its node, so its failover takes longer. */
-    private static final long RUN_WELL_MILLIS = 3_000;
+    /** The time between two complete sweeps without children. With children it is longer. */
+    private static final int SWEEP_PERIOD_SECONDS = 30;
+
+    /** A child that has just started is suspected of having killed its node, so its failover takes longer. */
+    private static final long BEFORE_KILL_MILLIS = 3_000;
 
     private final DistributedSupervisor supervisor;
     private final List<HostProcess> others;
@@ -41,7 +44,7 @@ public final class StartBenchmark {
     }
 
     /**
-     * Arguments: the number of children, a multiple of 10,000, and optionally the seconds to idle. The program itself
+     * Optional arguments: the number of children, a multiple of 10,000, and the seconds to idle. The program itself
      * starts the other processes, with {@code host}.
      */
     public static void main(String[] arguments) throws Exception {
@@ -59,7 +62,7 @@ public final class StartBenchmark {
         }
         hazelcast.getMap("any").get("key"); // assigns the partitions
         int idleSeconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 0;
-        double alone = idleSeconds > 0 ? idlePercent(idleSeconds) : 0;
+        double hazelcastIdle = idleSeconds > 0 ? idlePercent(Math.min(idleSeconds, SWEEP_PERIOD_SECONDS)) : 0;
         for (HostProcess other : others) {
             other.signal();
         }
@@ -67,8 +70,9 @@ public final class StartBenchmark {
         while (supervisor.nodes().size() < PROCESSES) {
             Thread.sleep(50);
         }
-        StartBenchmark benchmark = new StartBenchmark(supervisor, others, Integer.parseInt(arguments[0]));
-        benchmark.run(idleSeconds, alone);
+        StartBenchmark benchmark =
+                new StartBenchmark(supervisor, others, arguments.length > 0 ? Integer.parseInt(arguments[0]) : BATCH);
+        benchmark.run(idleSeconds, hazelcastIdle);
         HostProcess.end();
     }
 
@@ -78,18 +82,20 @@ public final class StartBenchmark {
                 .build();
     }
 
-    private void run(int idleSeconds, double alone) throws IOException, InterruptedException {
+    private void run(int idleSeconds, double hazelcastIdle) throws IOException, InterruptedException {
         if (idleSeconds == 0) {
             start("warm", WARM_UP);
             startAll();
         } else {
-            Figures.print("Hazelcast alone: idle, percent of a core", alone);
-            Figures.print("no children: idle, percent of a core above Hazelcast", idlePercent(idleSeconds) - alone);
+            Figures.print("Hazelcast alone: idle, percent of a core", hazelcastIdle);
+            Figures.print(
+                    "no children: idle, percent of a core above Hazelcast",
+                    idlePercent(Math.min(idleSeconds, SWEEP_PERIOD_SECONDS)) - hazelcastIdle);
             start("warm", WARM_UP);
             long heapBefore = Rounds.heap();
             startAll();
             print("heap bytes per child", (double) (Rounds.heap() - heapBefore) / children);
-            print("idle, percent of a core above Hazelcast", idlePercent(idleSeconds) - alone);
+            print("idle, percent of a core above Hazelcast", idlePercent(idleSeconds) - hazelcastIdle);
             callAll();
         }
         failOver();
@@ -123,7 +129,7 @@ public final class StartBenchmark {
     private void callAll() throws InterruptedException {
         long begin = System.nanoTime();
         Rounds.all(children, i -> supervisor.callAsync("child-" + i / BATCH * BATCH + "-" + i % BATCH, i));
-        print("first calls/s", children * 1e9 / (System.nanoTime() - begin));
+        print("one call to each, calls/s", children * 1e9 / (System.nanoTime() - begin));
     }
 
     /** The processor time that all processes have used so far. */
@@ -133,12 +139,12 @@ public final class StartBenchmark {
     }
 
     private static double idlePercent(int seconds) throws InterruptedException {
-        TimeUnit.SECONDS.sleep(seconds / 3);
+        TimeUnit.SECONDS.sleep(2);
         return Rounds.load(seconds).applyAsDouble("(supervisor|hz).*");
     }
 
     private void failOver() throws IOException, InterruptedException {
-        Thread.sleep(RUN_WELL_MILLIS);
+        Thread.sleep(BEFORE_KILL_MILLIS);
         long begin = System.nanoTime();
         others.get(1).kill();
         while (EchoChild.RUNNING.get() + others.get(0).running() < WARM_UP + children) {

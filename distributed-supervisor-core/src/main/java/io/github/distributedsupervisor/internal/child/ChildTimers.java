@@ -45,7 +45,7 @@ final class ChildTimers {
 
         void fire() {
             if (!cancelled && waiting.compareAndSet(false, true)) {
-                prepare().add(this);
+                dueQueue().add(this);
                 wake.run();
             }
         }
@@ -92,7 +92,7 @@ final class ChildTimers {
     }
 
     private Timer register(Timer timer, Supplier<Future<?>> schedule) {
-        prepare();
+        dueQueue(); // also creates the set
         active.add(timer); // first, because it can fire at once
         try {
             timer.future = schedule.get();
@@ -106,8 +106,8 @@ final class ChildTimers {
         return timer;
     }
 
-    /** Creates the collections if they do not exist. Returns the queue of the timers that are due. */
-    private synchronized Queue<Timer> prepare() {
+    /** Creates both collections if they do not exist. */
+    private synchronized Queue<Timer> dueQueue() {
         Queue<Timer> queue = due;
         if (queue == null) {
             active = ConcurrentHashMap.newKeySet();
@@ -128,7 +128,7 @@ final class ChildTimers {
 
     /** Runs the next timer that is due, on the child's thread. */
     void runNext() {
-        Timer timer = prepare().poll();
+        Timer timer = dueQueue().poll();
         if (timer != null) {
             timer.run();
         }
@@ -138,7 +138,7 @@ final class ChildTimers {
         closed = true;
         active.forEach(Timer::cancel);
         if (anyDue()) {
-            prepare().clear();
+            dueQueue().clear();
         }
     }
 }

@@ -17,6 +17,7 @@ final class LastQuorum {
     /** Whether this node has got a new id since then. */
     private boolean moved;
 
+    /** When this node sent the request that the last quorum has answered. */
     private long askedNanos;
 
     LastQuorum(long nowNanos) {
@@ -27,11 +28,12 @@ final class LastQuorum {
     void confirmed(Set<String> present, long newAskedNanos) {
         if (newAskedNanos - askedNanos >= 0) {
             askedNanos = newAskedNanos;
-            confirmed(present);
+            reset(present);
         }
     }
 
-    void confirmed(Set<String> present) {
+    /** Replaces the nodes of the last quorum. */
+    void reset(Set<String> present) {
         nodes.clear();
         nodes.addAll(present);
         returned = 0;

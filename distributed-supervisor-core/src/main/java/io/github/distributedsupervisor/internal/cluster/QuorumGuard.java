@@ -394,7 +394,7 @@ public class QuorumGuard {
             String decision = UUID.randomUUID().toString();
             change(known -> known.lowered(present.size(), decision, time.epochMillis()));
         }
-        lastQuorum.confirmed(present);
+        lastQuorum.reset(present);
         return missing;
     }
 
@@ -411,7 +411,7 @@ public class QuorumGuard {
         Electorate changed = change.apply(electorate);
         changed.departed().keySet().forEach(lastQuorum::left);
         if (changed != electorate && changed.acceptedLosses() > electorate.acceptedLosses()) {
-            lastQuorum.confirmed(present);
+            lastQuorum.reset(present);
         }
         // late news of a departure must not reduce the number below that of the connected nodes
         electorate = changed.withConnected(present);

@@ -53,7 +53,8 @@ public class TakenNames {
         note(records, lookedAt);
     }
 
-    private void note(List<ChildRecord> records, Long nowMillis) { // boxed once for all names
+    /** @param nowMillis one object for all names, which saves memory */
+    private void note(List<ChildRecord> records, Long nowMillis) {
         for (ChildRecord record : records) {
             missing.remove(record.name());
             if (record.live()) {

@@ -243,7 +243,7 @@ public class ChildHost implements ProcessOwner {
             } else if (present.settled()) {
                 replyTo.accept(NodeReply.ok(present.record.incarnation()));
             } else {
-                present.awaitStart(replyTo);
+                present.addStartWaiter(replyTo);
             }
             return;
         }
@@ -259,7 +259,7 @@ public class ChildHost implements ProcessOwner {
             replyTo.accept(NodeReply.RETRY); // this record is old, and the child may run on another node
             return;
         }
-        child.awaitStart(replyTo);
+        child.addStartWaiter(replyTo);
         catalog.hosts(record);
         if (record.spec().passivateMillis() > 0) {
             maySleep.put(child.name, child);

@@ -64,7 +64,7 @@ public final class ChildStops {
         } else {
             boolean waitsForRestart = child.stage == HostedChild.Stage.BACKING_OFF;
             child.stage = HostedChild.Stage.LEAVING;
-            child.awaitStart(replyTo);
+            child.addStartWaiter(replyTo);
             if (waitsForRestart) {
                 host.removeForGood(child, null, NodeReply.ok(child.record.incarnation()));
             } else {

@@ -134,7 +134,7 @@ public final class HostedChild {
         if (settled()) {
             action.run();
         } else {
-            deferred = with(deferred, action);
+            deferred = appendTo(deferred, action);
         }
     }
 
@@ -165,9 +165,8 @@ public final class HostedChild {
         }
     }
 
-    /** Keeps the consumer of a reply until {@link #answerStart}. */
-    void awaitStart(Consumer<NodeReply> replyTo) {
-        startWaiters = with(startWaiters, replyTo);
+    void addStartWaiter(Consumer<NodeReply> replyTo) {
+        startWaiters = appendTo(startWaiters, replyTo);
     }
 
     void answerStart(NodeReply reply) {
@@ -180,7 +179,8 @@ public final class HostedChild {
         return process == candidate;
     }
 
-    private static <T> List<T> with(List<T> list, T last) {
+    /** Changes the list and returns it. Replaces an empty list, which is shared. */
+    private static <T> List<T> appendTo(List<T> list, T last) {
         List<T> longer = list.isEmpty() ? new ArrayList<>(1) : list;
         longer.add(last);
         return longer;

@@ -130,13 +130,21 @@ final class CompareAndSet
             WireValues.writeId(expectedChange, out);
         }
         out.writeObject(update);
-        WireValues.writeAll(present, WireValues::writeId, out);
-        WireValues.writeAll(absent, WireValues::writeId, out);
+        writeIds(present, out);
+        writeIds(absent, out);
+    }
+
+    /** Does not depend on the version of the record, so that no node can misread a condition as empty. */
+    private static void writeIds(Set<UUID> ids, ObjectDataOutput out) throws IOException {
+        out.writeInt(ids.size());
+        for (UUID id : ids) {
+            WireValues.writeId(id, out);
+        }
     }
 
     @Override
     public void readData(ObjectDataInput in) throws IOException {
-        Input values = new Input(in);
+        Input values = new Input(in, true);
         expectedRevision = in.readLong();
         expectedChange = expectedRevision == ABSENT ? null : values.readId();
         update = RecordValue.complete(in.readObject());

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads the basic values in the formats of records. Stores keep these formats on disk, so a change needs a
- * new version of {@link RecordFormat}.
+ * new version of {@link RecordFormat}. Requests between nodes contain specs and failures in the same formats.
  */
 final class WireValues {
 
+    /** The length of null. One is added to each length that is written, so that none is negative. */
     private static final int ABSENT = -1;
 
     /** The largest accepted length. A damaged length above this could use up the memory of the node. */
@@ -72,7 +73,11 @@ final class WireValues {
         return usual.equals(read) ? usual : read;
     }
 
-    /** @param fixedWidth whether each number takes four or eight bytes, as in version 1 of the records */
+    /**
+     * Reads what the methods above have written.
+     *
+     * @param fixedWidth whether each number takes four or eight bytes instead, as in version 1 of the records
+     */
     record Input(DataInput data, boolean fixedWidth) {
 
         Input(DataInput data) {
@@ -95,7 +100,11 @@ final class WireValues {
         }
 
         int readInt() throws IOException {
-            return fixedWidth ? data.readInt() : (int) readLong();
+            long number = fixedWidth ? data.readInt() : readLong();
+            if (number != (int) number) {
+                throw new IOException("damaged record: invalid number " + number);
+            }
+            return (int) number;
         }
 
         byte readByte() throws IOException {

@@ -152,7 +152,6 @@ class LargeClusterTest {
         assertThat(deaf.directory().view().stateOf(changing.id())).isEqualTo(NodeState.RESTING);
     }
 
-    /** No majority tells it that they know what it knows. */
     @Test
     void nodeThatReachesNoRelayAnnouncesToAll() {
         start(LARGE);

@@ -21,21 +21,21 @@ import java.util.stream.IntStream;
  * Compares this library with raw Hazelcast operations and Pekko Cluster Sharding. Two JVMs of one machine send messages
  * to each other, in alternating rounds. Then they start objects and idle. At the end one of them is killed.
  */
-public final class PeersBenchmark {
+public final class PekkoBenchmark {
 
     private static final long LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final int STARTS = 4_000;
-    private static final int FEW_ROUNDS = 5;
+    private static final int START_ROUNDS = 5;
     private static final int WARM_UP_ROUNDS = 5;
     private static final long IDLE_SECONDS = 6;
 
     static final String HEAP = "heap bytes per object";
-    static final String IDLE = "idle, percent of a core";
+    static final String IDLE = "idle between complete sweeps, percent of a core";
     static final String FAILOVER = "failover, seconds";
     static final String PEKKO = ", Pekko";
     static final String RAW = ", raw";
 
-    private PeersBenchmark() {}
+    private PekkoBenchmark() {}
 
     /** Argument: the number of rounds. The program itself starts the other process, with {@code host}. */
     public static void main(String[] arguments) throws Exception {
@@ -47,7 +47,7 @@ public final class PeersBenchmark {
         if (!first) {
             HostProcess.serve();
         }
-        HostProcess host = HostProcess.start(PeersBenchmark.class);
+        HostProcess host = HostProcess.start(PekkoBenchmark.class);
         supervisor.startChildren();
         pekko.startEntities();
         run(raw(hazelcast), supervisor, pekko, Integer.parseInt(arguments[0]));
@@ -82,11 +82,11 @@ public final class PeersBenchmark {
             calls("local", PEKKO, number -> pekko.call(false, number), figures);
         }
         long heap = Rounds.heap();
-        for (int i = 0; i < FEW_ROUNDS; i++) {
+        for (int i = 0; i < START_ROUNDS; i++) {
             heap = starts("", supervisor, i, heap);
             heap = starts(PEKKO, pekko, i, heap);
         }
-        for (int i = 0; i < Math.min(rounds, FEW_ROUNDS); i++) {
+        for (int i = 0; i < Math.min(rounds, START_ROUNDS); i++) {
             // both libraries are in this process, so their threads are told apart by name; Hazelcast counts as ours
             ToDoubleFunction<String> load = Rounds.load(IDLE_SECONDS);
             Figures.print(IDLE, load.applyAsDouble("(supervisor|hz).*"));
@@ -131,7 +131,7 @@ public final class PeersBenchmark {
         long begin = System.nanoTime();
         return CompletableFuture.supplyAsync(
                 () -> {
-                    for (int first = 0; first < FEW_ROUNDS * STARTS; first += Rounds.IN_FLIGHT) {
+                    for (int first = 0; first < START_ROUNDS * STARTS; first += Rounds.IN_FLIGHT) {
                         while (!answer(contestant, names(first, Rounds.IN_FLIGHT))) {
                             // a message may have been lost with the process
                         }
