@@ -67,6 +67,8 @@ class CrashedNodeTest {
     void largeClusterSurvivesCrashOfItsRelay() {
         try (TestCluster cluster = TestCluster.of(9, builder -> builder.quorum(Quorum.majority()))) {
             cluster.startCounters(COUNT);
+            // longer than a lease, so that the children still run only if it was renewed
+            await().pollDelay(Duration.ofSeconds(6)).until(cluster::allRunning);
             TestCluster.Node relay = Collections.min(cluster.nodes, Comparator.comparing(TestCluster.Node::id));
             cluster.nodes.remove(relay);
             awaitThatItRelays(relay, cluster.nodes);
