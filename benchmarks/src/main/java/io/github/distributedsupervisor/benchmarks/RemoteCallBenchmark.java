@@ -61,19 +61,16 @@ public final class RemoteCallBenchmark {
         }
         List<Double> raws = new ArrayList<>();
         List<Double> calls = new ArrayList<>();
-        List<Double> ratios = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
             raws.add(Rounds.perSecond(raw));
             calls.add(Rounds.perSecond(call));
-            // compares neighbouring rounds, because the machine may be slow for a while
-            ratios.add(calls.get(i) / raws.get(i));
         }
         System.out.printf(
                 Locale.ROOT,
                 "BENCHMARK remote-call calls_per_s=%.0f raw_operations_per_s=%.0f ratio=%.2f%n",
                 Rounds.median(calls),
                 Rounds.median(raws),
-                Rounds.median(ratios));
+                Figures.ratio(calls, raws));
     }
 
     private static List<String> remoteChildren(DistributedSupervisor supervisor) throws InterruptedException {
