@@ -1,10 +1,7 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.jet.impl.util.Util;
-import com.hazelcast.spi.impl.operationservice.OperationService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +21,9 @@ import java.util.stream.IntStream;
 public final class PekkoBenchmark {
 
     private static final long LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+    /** About the size of an encoded {@link Quote}. */
+    private static final int QUOTE_BYTES = 150;
+
     private static final int STARTS = 4_000;
     private static final int START_ROUNDS = 5;
     private static final int WARM_UP_ROUNDS = 5;
@@ -50,25 +50,12 @@ public final class PekkoBenchmark {
         HostProcess host = HostProcess.start(PekkoBenchmark.class);
         supervisor.startChildren();
         pekko.startEntities();
-        run(raw(hazelcast), supervisor, pekko, Integer.parseInt(arguments[0]));
+        run(EchoOperation.toOtherMember(hazelcast, QUOTE_BYTES), supervisor, pekko, Integer.parseInt(arguments[0]));
         host.kill();
         CompletableFuture<Double> peer = secondsUntilAnswered(pekko);
         Figures.print(FAILOVER, secondsUntilAnswered(supervisor).join());
         Figures.print(FAILOVER + PEKKO, peer.join());
         HostProcess.end();
-    }
-
-    /** A request with as many bytes as a {@link Quote} needs, but without serialization. */
-    private static LongFunction<CompletionStage<?>> raw(HazelcastInstance hazelcast) {
-        OperationService operations = Util.getNodeEngine(hazelcast).getOperationService();
-        Address other = hazelcast.getCluster().getMembers().stream()
-                .filter(member -> !member.localMember())
-                .findFirst()
-                .orElseThrow()
-                .getAddress();
-        return number -> operations
-                .createInvocationBuilder("hz:impl:mapService", new EchoOperation(new byte[150]), other)
-                .invoke();
     }
 
     private static void run(LongFunction<CompletionStage<?>> raw, Contestant supervisor, Contestant pekko, int rounds)

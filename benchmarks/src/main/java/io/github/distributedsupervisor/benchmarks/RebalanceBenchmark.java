@@ -18,6 +18,9 @@ public final class RebalanceBenchmark {
 
     private static final int CHILDREN = 20_000;
 
+    /** Almost half. Until Hazelcast has moved the partitions, the share of the new process seems to be less. */
+    private static final int LEAST_MOVES = CHILDREN * 45 / 100;
+
     private RebalanceBenchmark() {}
 
     /** A child whose state is a {@link Quote}. */
@@ -48,15 +51,17 @@ public final class RebalanceBenchmark {
         }
         List<String> names =
                 IntStream.range(0, CHILDREN).mapToObj(i -> "child-" + i).toList();
-        supervisor.startChildren(names.stream()
-                .map(name -> ChildSpec.of(LastQuote.class).name(name))
-                .toList());
+        Rounds.startAll(
+                supervisor,
+                names.stream()
+                        .map(name -> ChildSpec.of(LastQuote.class).name(name))
+                        .toList());
         HostProcess other = HostProcess.start(RebalanceBenchmark.class);
         while (other.running() == 0) {
             Thread.sleep(50);
         }
         long begin = System.nanoTime();
-        while (other.running() < CHILDREN * 0.45 || other.running() < CHILDREN - own(hazelcast, names)) {
+        while (other.running() < Math.max(LEAST_MOVES, CHILDREN - own(hazelcast, names))) {
             Thread.sleep(100);
         }
         Figures.print("a node joins: moves/s", other.running() * 1e9 / (System.nanoTime() - begin));

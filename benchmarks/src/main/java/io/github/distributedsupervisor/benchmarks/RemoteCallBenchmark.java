@@ -1,10 +1,7 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import com.hazelcast.cluster.Member;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.jet.impl.util.Util;
-import com.hazelcast.spi.impl.operationservice.OperationService;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import java.util.ArrayList;
@@ -46,14 +43,7 @@ public final class RemoteCallBenchmark {
 
     private static void compare(HazelcastInstance hazelcast, DistributedSupervisor supervisor) throws Exception {
         List<String> names = remoteChildren(supervisor);
-        Member other = hazelcast.getCluster().getMembers().stream()
-                .filter(member -> !member.localMember())
-                .findFirst()
-                .orElseThrow();
-        OperationService operations = Util.getNodeEngine(hazelcast).getOperationService();
-        LongFunction<CompletionStage<?>> raw = i -> operations
-                .createInvocationBuilder("hz:impl:mapService", new EchoOperation(new byte[8]), other.getAddress())
-                .invoke();
+        LongFunction<CompletionStage<?>> raw = EchoOperation.toOtherMember(hazelcast, Long.BYTES);
         LongFunction<CompletionStage<?>> call = i -> supervisor.callAsync(names.get((int) (i % CHILDREN)), i);
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             Rounds.perSecond(raw);

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.StartResult;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -53,6 +56,15 @@ final class Rounds {
         free.acquire(IN_FLIGHT);
         if (failed.get() != null) {
             throw new IllegalStateException("a request failed", failed.get());
+        }
+    }
+
+    /** Starts children, and fails if one of them does not start. */
+    static void startAll(DistributedSupervisor supervisor, List<ChildSpec> specs) {
+        for (StartResult result : supervisor.startChildren(specs)) {
+            if (result.failure() != null) {
+                throw new IllegalStateException(result.name() + " did not start", result.failure());
+            }
         }
     }
 

@@ -8,31 +8,44 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 
 /**
- * Calls 999 children while another child of the same node is fast, or slow with a full mailbox, in alternating rounds.
- * Also measures how long it takes until a message to the full mailbox is refused. Prints the medians of the rounds.
+ * Calls 999 children while another child of the same node is fast, or slow with a full mailbox. Also measures how long
+ * it takes until a message to the full mailbox is refused.
+ *
+ * <p>The 99th percentile depends mostly on the pauses of the machine. The rounds are therefore short and alternate, so
+ * that a busy second affects both sides. A second series with a fast child shows how much noise remains.
  */
 public final class SlowNeighbourBenchmark {
 
     private static final int OTHERS = 999;
     private static final int CLIENTS = 2;
-    private static final int WARM_UP_ROUNDS = 2;
-    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final int WARM_UP_ROUNDS = 60;
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
     private static final String NEIGHBOUR = "neighbour";
     private static final long SLOW_MILLIS = 50;
-    private static final int CAPACITY = 20; // the neighbour needs a second for a full mailbox
-    private static final int REFUSALS = 10_000;
+    private static final int CAPACITY = 20;
+    private static final int REFUSALS = 100_000;
 
-    private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+    private static volatile boolean slow;
+
+    private enum Series {
+        FAST,
+        SLOW,
+        FAST_AGAIN
+    }
+
     private final ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     private final DistributedSupervisor supervisor;
 
@@ -40,11 +53,12 @@ public final class SlowNeighbourBenchmark {
         this.supervisor = supervisor;
     }
 
-    /** Each message says how many milliseconds this child needs for it. */
     private static final class Neighbour implements Child {
         @Override
         public Object onCall(Object message) throws InterruptedException {
-            Thread.sleep((Long) message);
+            if (slow) {
+                Thread.sleep(SLOW_MILLIS);
+            }
             return message;
         }
 
@@ -64,7 +78,7 @@ public final class SlowNeighbourBenchmark {
                 .build();
         SlowNeighbourBenchmark benchmark = new SlowNeighbourBenchmark(supervisor);
         try {
-            benchmark.run(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 10);
+            benchmark.run(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 500);
         } finally {
             benchmark.clients.shutdownNow();
             supervisor.close();
@@ -77,51 +91,67 @@ public final class SlowNeighbourBenchmark {
         Rounds.all(
                 OTHERS,
                 i -> supervisor.startChildAsync(ChildSpec.of(EchoChild.class).name("echo-" + i)));
-        for (int i = 0; i < WARM_UP_ROUNDS + rounds; i++) {
-            if (i == WARM_UP_ROUNDS) {
-                figures.clear();
+        Map<Series, List<Double>> times = new EnumMap<>(Series.class);
+        List<Series> order = new ArrayList<>(List.of(Series.values()));
+        Random random = new Random(1); // a fixed order could meet a periodic task always in the same series
+        for (int i = -WARM_UP_ROUNDS; i < rounds; i++) {
+            Collections.shuffle(order, random);
+            for (Series series : order) {
+                setSlow(series == Series.SLOW);
+                List<Double> micros = callOthers(random.nextInt(OTHERS));
+                if (i >= 0) {
+                    times.computeIfAbsent(series, each -> new ArrayList<>()).addAll(micros);
+                }
             }
-            List<Double> fast = callOthers(0);
-            List<Double> slow = callOthers(SLOW_MILLIS);
-            for (int percent : new int[] {50, 99}) {
-                String name = "slow-neighbour p" + percent;
-                add(name + "_us_all_fast", percentile(fast, percent));
-                add(name + "_us_one_slow", percentile(slow, percent));
-                add(name + "_ratio", percentile(slow, percent) / percentile(fast, percent));
-            }
-            addRefusals("cast", () -> supervisor.cast(NEIGHBOUR, SLOW_MILLIS));
-            // not call, which would wait for the answer when the mailbox has room again
-            addRefusals("call", () -> supervisor.callAsync(NEIGHBOUR, SLOW_MILLIS));
-            Thread.sleep(CAPACITY * SLOW_MILLIS);
-            supervisor.call(NEIGHBOUR, 0L); // answered after all earlier messages
         }
-        figures.forEach(
-                (name, values) -> System.out.printf(Locale.ROOT, "BENCHMARK %s=%.2f%n", name, Rounds.median(values)));
+        for (int percent : new int[] {50, 99}) {
+            ToDoubleFunction<Series> micros = series -> percentile(times.getOrDefault(series, List.of()), percent);
+            double fast = micros.applyAsDouble(Series.FAST);
+            print("slow-neighbour p" + percent + "_us_all_fast", fast);
+            print("slow-neighbour p" + percent + "_ratio", micros.applyAsDouble(Series.SLOW) / fast);
+            print("slow-neighbour p" + percent + "_noise_ratio", micros.applyAsDouble(Series.FAST_AGAIN) / fast);
+        }
+        setSlow(true);
+        printRefusals("cast", () -> supervisor.cast(NEIGHBOUR, 0));
+        // not call, which would wait for the answer when the mailbox has room again
+        printRefusals("call", () -> supervisor.callAsync(NEIGHBOUR, 0));
+    }
+
+    /** Makes the neighbour slow and fills its mailbox, or makes it fast and waits until its mailbox is empty. */
+    private void setSlow(boolean wanted) throws InterruptedException {
+        slow = wanted;
+        if (wanted) {
+            while (accepts(() -> supervisor.callAsync(NEIGHBOUR, 0))) {
+                // until it is full
+            }
+        } else {
+            while (!accepts(() -> supervisor.call(NEIGHBOUR, 0))) {
+                Thread.sleep(1);
+            }
+        }
+    }
+
+    private static boolean accepts(Runnable send) {
+        try {
+            send.run();
+            return true;
+        } catch (MailboxFullException e) {
+            return false;
+        }
     }
 
     /** Calls the others while the neighbour gets almost 200 messages per second. Returns the times in microseconds. */
-    private List<Double> callOthers(long neighbourMillis) throws Exception {
+    private List<Double> callOthers(int offset) throws Exception {
         long end = System.nanoTime() + ROUND_NANOS;
         List<Future<List<Double>>> results = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
-            int first = i * OTHERS / CLIENTS;
+            int first = offset + i * OTHERS / CLIENTS;
             results.add(clients.submit(() -> callInTurn(first, end)));
         }
-        int sent = 0;
-        int refused = 0;
-        for (; System.nanoTime() < end; sent++) {
-            try {
-                if (sent % 2 == 0) {
-                    supervisor.cast(NEIGHBOUR, neighbourMillis);
-                } else {
-                    supervisor.callAsync(NEIGHBOUR, neighbourMillis);
-                }
-            } catch (MailboxFullException e) {
-                refused++;
-            }
+        for (int sent = 0; System.nanoTime() < end; sent++) {
+            accepts(sent % 2 == 0 ? () -> supervisor.cast(NEIGHBOUR, 0) : () -> supervisor.callAsync(NEIGHBOUR, 0));
             Thread.sleep(5);
         }
-        add("slow-neighbour refused_percent_" + (neighbourMillis == 0 ? "fast" : "slow"), 100.0 * refused / sent);
         List<Double> micros = new ArrayList<>();
         for (Future<List<Double>> result : results) {
             micros.addAll(result.get());
@@ -141,22 +171,20 @@ public final class SlowNeighbourBenchmark {
     }
 
     /** Sends messages to the full mailbox until enough of them have been refused. */
-    private void addRefusals(String kind, Runnable send) {
+    private static void printRefusals(String kind, Runnable send) {
         List<Double> micros = new ArrayList<>();
         while (micros.size() < REFUSALS) {
             long begin = System.nanoTime();
-            try {
-                send.run();
-            } catch (MailboxFullException e) {
+            if (!accepts(send)) {
                 micros.add((System.nanoTime() - begin) / 1e3);
             }
         }
-        add("mailbox-full " + kind + "_p50_us", percentile(micros, 50));
-        add("mailbox-full " + kind + "_p99_us", percentile(micros, 99));
+        print("mailbox-full " + kind + "_p50_us", percentile(micros, 50));
+        print("mailbox-full " + kind + "_p99_us", percentile(micros, 99));
     }
 
-    private void add(String name, double value) {
-        figures.computeIfAbsent(name, each -> new ArrayList<>()).add(value);
+    private static void print(String name, double value) {
+        System.out.printf(Locale.ROOT, "BENCHMARK %s=%.2f%n", name, value);
     }
 
     private static double percentile(List<Double> values, int percent) {

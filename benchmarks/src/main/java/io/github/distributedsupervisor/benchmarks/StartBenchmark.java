@@ -4,7 +4,6 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.StartResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Starts children on three processes, then kills one process. Prints the starts per second, the processor time of one
@@ -117,13 +115,8 @@ public final class StartBenchmark {
                 .mapToObj(i -> ChildSpec.of(EchoChild.class).name(prefix + "-" + i))
                 .toList();
         long begin = System.nanoTime();
-        List<StartResult> results = supervisor.startChildren(specs);
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        Stream<StartResult> failed = results.stream().filter(result -> result.failure() != null);
-        failed.findFirst().ifPresent(result -> {
-            throw new IllegalStateException(result.name() + " did not start", result.failure());
-        });
-        return count / seconds;
+        Rounds.startAll(supervisor, specs);
+        return count * 1e9 / (System.nanoTime() - begin);
     }
 
     private void callAll() throws InterruptedException {

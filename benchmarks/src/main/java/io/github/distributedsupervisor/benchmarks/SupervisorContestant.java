@@ -49,15 +49,10 @@ final class SupervisorContestant implements Contestant {
 
     @Override
     public void start(List<String> names) {
-        boolean failed =
-                supervisor
-                        .startChildren(names.stream()
-                                .map(name -> ChildSpec.of(EchoChild.class).name(name))
-                                .toList())
-                        .stream()
-                        .anyMatch(result -> result.failure() != null);
-        if (failed) {
-            throw new IllegalStateException("not all children started");
-        }
+        Rounds.startAll(
+                supervisor,
+                names.stream()
+                        .map(name -> ChildSpec.of(EchoChild.class).name(name))
+                        .toList());
     }
 }
