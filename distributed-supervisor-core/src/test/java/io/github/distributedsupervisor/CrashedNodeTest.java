@@ -70,9 +70,10 @@ class CrashedNodeTest {
             // longer than a lease, so that the children still run only if it was renewed
             await().pollDelay(Duration.ofSeconds(6)).until(cluster::allRunning);
             TestCluster.Node relay = Collections.min(cluster.nodes, Comparator.comparing(TestCluster.Node::id));
-            cluster.nodes.remove(relay);
-            awaitThatItRelays(relay, cluster.nodes);
+            awaitThatItRelays(
+                    relay, cluster.nodes.stream().filter(node -> node != relay).toList());
 
+            cluster.nodes.remove(relay);
             relay.crash();
 
             await().until(() -> cluster.children().size() == COUNT && cluster.allRunning());

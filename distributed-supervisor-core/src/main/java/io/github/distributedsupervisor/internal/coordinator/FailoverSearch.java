@@ -56,9 +56,8 @@ final class FailoverSearch {
         }
         searches |= lost;
         mayClaim = newMayClaim;
-        nodes = view.members().stream()
-                .filter(node -> view.stateOf(node) != NodeState.ABSENT)
-                .collect(Collectors.toSet());
+        nodes = new HashSet<>(view.members());
+        nodes.removeIf(node -> view.stateOf(node) == NodeState.ABSENT);
     }
 
     /**

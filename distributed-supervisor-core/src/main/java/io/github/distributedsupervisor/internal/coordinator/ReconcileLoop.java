@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
@@ -227,7 +226,7 @@ public final class ReconcileLoop {
                 .keysWhere((partition, owner) -> before.self().equals(before.coordinatorOf(partition, owner)));
         storeRestore.check(mine, before.members(), sweeps, this::wake);
         int records = Math.max(reads.lastRecords(), host.count());
-        Set<Object> slice = sliceToSearch(before, records);
+        Set<Object> slice = sliceToSearch(before, mine, records);
         if (slice == null && !runner.waitingClaims.any()) {
             readAll(mine, sweeps);
         } else if (search.lastsTooLong(records, time.millis())) {
@@ -241,15 +240,13 @@ public final class ReconcileLoop {
         }
     }
 
-    private @Nullable Set<Object> sliceToSearch(ClusterView view, int records) {
+    private @Nullable Set<Object> sliceToSearch(ClusterView view, Set<Object> mine, int records) {
         search.see(view, context.guard().isClear(view.members()));
-        PartitionTable partitions = directory.partitions();
-        FailoverSearch.Partitions mine = new FailoverSearch.Partitions(
-                partitions.keysWhere((partition, owner) ->
-                        view.alive(owner) && view.self().equals(view.coordinatorOf(partition, owner))),
-                partitions.keysWhere((partition, owner) -> !view.alive(owner)).isEmpty(),
-                records);
-        return search.next(mine, runner.waitingClaims.any());
+        Set<Object> unreadable = directory.partitions().keysWhere((partition, owner) -> !view.alive(owner));
+        Set<Object> readable = new HashSet<>(mine);
+        readable.removeAll(unreadable);
+        return search.next(
+                new FailoverSearch.Partitions(readable, unreadable.isEmpty(), records), runner.waitingClaims.any());
     }
 
     /** Decides only about the children of lost nodes in some partitions. */

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes a {@link StoredSpec}, which is part of records and requests. */
 public final class SpecFormat {
 
-    private static final Shutdown USUAL_SHUTDOWN = Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT);
-
     private SpecFormat() {}
 
     public static void write(StoredSpec spec, DataOutput out) throws IOException {
@@ -58,9 +56,7 @@ public final class SpecFormat {
                 in.requireText(),
                 Objects.requireNonNull(in.readBytes()),
                 Restart.values()[in.readByte()],
-                shared(
-                        USUAL_SHUTDOWN,
-                        new Shutdown(Shutdown.Mode.values()[in.readByte()], Duration.ofMillis(in.readLong()))),
+                shutdown(Shutdown.Mode.values()[in.readByte()], Duration.ofMillis(in.readLong())),
                 shared(RestartIntensity.DEFAULT, new RestartIntensity(in.readInt(), Duration.ofMillis(in.readLong()))),
                 pin(in.readText(), in.readBoolean()),
                 in.readLong(),
@@ -91,6 +87,11 @@ public final class SpecFormat {
                 Missed.values()[in.readByte()],
                 in.readLong(),
                 in.readBoolean() ? new PastRun(in.readLong(), in.readLong(), in.readLong(), in.readText()) : null);
+    }
+
+    /** The factory method returns one shared object for the default timeout. */
+    private static Shutdown shutdown(Shutdown.Mode mode, Duration timeout) {
+        return mode == Shutdown.Mode.TIMEOUT ? Shutdown.timeout(timeout) : new Shutdown(mode, timeout);
     }
 
     private static @Nullable NodePin pin(@Nullable String node, boolean required) {

@@ -148,9 +148,11 @@ final class Referee {
     void mustHaveStoppedChildren(SimulatedNode node) {
         for (List<SimulatedProcess> each : alive.values()) {
             for (SimulatedProcess process : each) {
-                check(
-                        process.node() != node || process.isToldToStop(),
-                        () -> "was not told to stop when its node had lost its lease: " + process);
+                if (process.node() == node) {
+                    check(
+                            process.isToldToStop(),
+                            () -> "was not told to stop when its node had lost its lease: " + process);
+                }
             }
         }
     }
