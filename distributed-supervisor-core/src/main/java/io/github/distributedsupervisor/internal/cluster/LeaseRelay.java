@@ -73,7 +73,7 @@ public final class LeaseRelay {
             directory.majorityAgrees(false);
             return false;
         }
-        Announcement own = directory.own();
+        Announcement own = own();
         transport
                 .control(roster.relay(), NodeRequest.relayLease(own, roster.digest()))
                 .thenAcceptAsync(
@@ -87,6 +87,11 @@ public final class LeaseRelay {
                         },
                         Runnable::run);
         return true;
+    }
+
+    /** The electorate lists all nodes that have left lately. The digest of the roster stands for it. */
+    private Announcement own() {
+        return directory.own().withoutElectorate();
     }
 
     /** Null when this round must be a direct one. */
@@ -157,7 +162,7 @@ public final class LeaseRelay {
                                     confirmedBy.add(node);
                                 }
                                 if (confirmedBy.size() >= needed && !result.isDone()) {
-                                    result.complete(NodeReply.relayed(directory.own(), roster.encode(confirmedBy)));
+                                    result.complete(NodeReply.relayed(own(), roster.encode(confirmedBy)));
                                 }
                                 if (open.decrementAndGet() == 0) {
                                     result.complete(NodeReply.RETRY);

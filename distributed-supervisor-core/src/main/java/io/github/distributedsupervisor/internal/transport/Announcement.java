@@ -27,4 +27,10 @@ public record Announcement(
         long version,
         Electorate electorate,
         @Nullable Set<String> types,
-        long time) {}
+        long time) {
+
+    /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
+    public Announcement withoutElectorate() {
+        return new Announcement(node, name, state, children, settings, version, Electorate.NONE, types, time);
+    }
+}

@@ -104,6 +104,27 @@ class LargeClusterTest {
     }
 
     @Test
+    void relayedRequestsOmitNodesThatLeft() {
+        start(LARGE);
+        SimulatedNode node = nodes.get(1);
+        node.guard().left("earlier", node.directory().epochMillis());
+        run(3 * LEASE);
+        List<NodeRequest> sent = new ArrayList<>();
+        node.transport().watch(sent::add);
+        run(LEASE);
+        sent.removeIf(request -> request.kind() == NodeRequest.Kind.ANNOUNCE);
+        List<NodeReply> answers = new ArrayList<>();
+        simulation.network.cut(node, nodes.get(0)); // otherwise its next request replaces this one
+        nodes.get(0).transport().asked(sent.get(0), answers::add);
+        run(LEASE);
+
+        assertThat(nodes).allMatch(each -> each.guard().electorate().departed().containsKey("earlier"));
+        assertThat(answers).extracting(NodeReply::status).containsExactly(NodeReply.Status.OK);
+        assertThat(List.of(sent.get(0).announcement(), answers.get(0).announcement()))
+                .allMatch(announcement -> announcement.electorate().departed().isEmpty());
+    }
+
+    @Test
     void relayedLeaseDelaysTakeover() {
         start(LARGE);
         SimulatedNode lost = nodes.get(1);
