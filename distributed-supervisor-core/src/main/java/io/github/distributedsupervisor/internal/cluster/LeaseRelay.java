@@ -89,9 +89,13 @@ public final class LeaseRelay {
         return true;
     }
 
-    /** The electorate lists all nodes that have left lately. The digest of the roster stands for it. */
+    /**
+     * Leaves out the electorate with its list of the nodes that have left, because the digest of the roster covers it.
+     * A node that is leaving keeps it: the receiver subtracts this node, and must know of all that have joined.
+     */
     private Announcement own() {
-        return directory.own().withoutElectorate();
+        Announcement own = directory.own();
+        return own.state() == NodeState.ABSENT ? own : own.withoutElectorate();
     }
 
     /** Null when this round must be a direct one. */

@@ -104,24 +104,58 @@ class LargeClusterTest {
     }
 
     @Test
-    void relayedRequestsOmitNodesThatLeft() {
+    void relayedMessagesOmitNodesThatLeft() {
         start(LARGE);
-        SimulatedNode node = nodes.get(1);
-        node.guard().left("earlier", node.directory().epochMillis());
+        nodes.get(1).guard().left("earlier", nodes.get(1).directory().epochMillis());
         run(3 * LEASE);
-        List<NodeRequest> sent = new ArrayList<>();
-        node.transport().watch(sent::add);
-        run(LEASE);
-        sent.removeIf(request -> request.kind() == NodeRequest.Kind.ANNOUNCE);
-        List<NodeReply> answers = new ArrayList<>();
-        simulation.network.cut(node, nodes.get(0)); // otherwise its next request replaces this one
-        nodes.get(0).transport().asked(sent.get(0), answers::add);
-        run(LEASE);
 
-        assertThat(nodes).allMatch(each -> each.guard().electorate().departed().containsKey("earlier"));
+        NodeRequest request = requestToRelay();
+        NodeReply answer = answerOfRelay(request, () -> {});
+
+        assertThat(nodes).allMatch(node -> node.guard().electorate().departed().containsKey("earlier"));
+        assertThat(request.announcement().electorate().departed()).isEmpty();
+        assertThat(answer.announcement().electorate().departed()).isEmpty();
+    }
+
+    /** Otherwise the sender might subtract the relay from too few nodes. */
+    @Test
+    void leavingRelayTellsHowManyNodesItCounts() {
+        start(LARGE);
+
+        NodeReply answer =
+                answerOfRelay(requestToRelay(), () -> nodes.get(0).directory().become(NodeState.ABSENT));
+
+        assertThat(answer.announcement().electorate().size()).isEqualTo(LARGE);
+    }
+
+    /** Takes a request of the second node, and lets no later one reach the relay. */
+    private NodeRequest requestToRelay() {
+        List<NodeRequest> sent = new ArrayList<>();
+        nodes.get(1).transport().watch(sent::add);
+        run(LEASE);
+        simulation.network.cut(nodes.get(1), nodes.get(0));
+        return sent.stream()
+                .filter(request -> request.kind() == NodeRequest.Kind.RELAY_LEASE)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** @param meanwhile runs when the others have confirmed the bulletin, but the relay does not know it yet */
+    private NodeReply answerOfRelay(NodeRequest request, Runnable meanwhile) {
+        SimulatedNode relay = nodes.get(0);
+        List<NodeRequest.Kind> sent = new ArrayList<>();
+        List<NodeReply> answers = new ArrayList<>();
+        simulation.network.slowDown(relay, 50);
+        relay.transport().watch(each -> sent.add(each.kind()));
+        relay.transport().asked(request, answers::add);
+        while (!sent.contains(NodeRequest.Kind.BULLETIN)) {
+            run(1);
+        }
+        run(10);
+        meanwhile.run();
+        run(100);
         assertThat(answers).extracting(NodeReply::status).containsExactly(NodeReply.Status.OK);
-        assertThat(List.of(sent.get(0).announcement(), answers.get(0).announcement()))
-                .allMatch(announcement -> announcement.electorate().departed().isEmpty());
+        return answers.get(0);
     }
 
     @Test
