@@ -78,12 +78,11 @@ public final class PartitionTable {
     /** Returns a key for each partition that fulfils a condition on its number and its owner. */
     public Set<Object> keysWhere(BiPredicate<String, @Nullable String> condition) {
         Set<Object> matching = new HashSet<>();
-        for (Partition partition : hazelcast.getPartitionService().getPartitions()) {
-            int id = partition.getPartitionId();
-            if (condition.test(Integer.toString(id), idOf(partition.getOwner()))) {
-                matching.add(Objects.requireNonNull(keys.get(id)));
+        owners().forEach((partition, owner) -> {
+            if (condition.test(Integer.toString(partition), owner)) {
+                matching.add(Objects.requireNonNull(keys.get(partition)));
             }
-        }
+        });
         return matching;
     }
 

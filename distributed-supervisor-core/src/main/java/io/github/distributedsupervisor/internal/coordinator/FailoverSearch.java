@@ -56,8 +56,9 @@ final class FailoverSearch {
         }
         searches |= lost;
         mayClaim = newMayClaim;
-        nodes = new HashSet<>(view.members());
-        nodes.removeIf(node -> view.stateOf(node) == NodeState.ABSENT);
+        nodes = view.members().stream()
+                .filter(node -> view.stateOf(node) != NodeState.ABSENT)
+                .collect(Collectors.toSet());
     }
 
     /**

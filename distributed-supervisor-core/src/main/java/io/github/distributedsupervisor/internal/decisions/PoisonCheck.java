@@ -82,7 +82,7 @@ final class PoisonCheck {
                         : isWatched(record, view))
                 .toList();
         this.mostDeaths = open.stream().mapToInt(PoisonCheck::deathsOf).max().orElse(0);
-        this.group = open.isEmpty() || open.stream().anyMatch(this::isProbablyHarmless) ? Set.of() : groupOf(open);
+        this.group = open.stream().anyMatch(this::isProbablyHarmless) ? Set.of() : groupOf(open);
     }
 
     private void count(ChildRecord record, ClusterView view) {

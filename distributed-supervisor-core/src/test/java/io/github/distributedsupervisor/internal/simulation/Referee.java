@@ -148,11 +148,9 @@ final class Referee {
     void mustHaveStoppedChildren(SimulatedNode node) {
         for (List<SimulatedProcess> each : alive.values()) {
             for (SimulatedProcess process : each) {
-                if (process.node() == node) {
-                    check(
-                            process.isToldToStop(),
-                            () -> "was not told to stop when its node had lost its lease: " + process);
-                }
+                check(
+                        process.node() != node || process.isToldToStop(),
+                        () -> "was not told to stop when its node had lost its lease: " + process);
             }
         }
     }
