@@ -113,7 +113,7 @@ public class NodeParts {
 
         this.keeper = new LeaseKeeper(context, relay, stopChildren, letChildrenRun, leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
-        runner.wakes(loop::wake);
+        runner.wakes(loop);
         coordinator.onMissingRecord(loop::wake);
         directory.onChange(loop::wake);
         directory.onGone(host::forgetSender);

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the actions that {@code Reconciler} has chosen for this node. */
@@ -47,6 +48,7 @@ public final class ActionRunner {
     private final Set<String> expected = ConcurrentHashMap.newKeySet();
     private volatile int mostMoves;
     private volatile Runnable wake = () -> {};
+    private volatile LongConsumer wakeAfter = millis -> {};
 
     public ActionRunner(
             NodeContext context,
@@ -64,13 +66,15 @@ public final class ActionRunner {
         this.guard = context.guard();
         this.threads = context.threads();
         this.waiting = new WaitingMoves(context.registry()::read, threads);
-        this.takeover = new Takeover(context, host, claims, this::assign, () -> wake.run());
+        this.takeover =
+                new Takeover(context, host, claims, this::assign, () -> wake.run(), millis -> wakeAfter.accept(millis));
         this.waitingClaims = new WaitingClaims(
                 context.settings().failoverSlice(), threads, takeover::askThenAssign, () -> wake.run());
     }
 
-    public void wakes(Runnable newWake) {
-        this.wake = newWake;
+    public void wakes(ReconcileLoop loop) {
+        this.wake = loop::wake;
+        this.wakeAfter = loop::wakeAfter;
     }
 
     /** The names of the children for which this node has requested a hand-off that is not finished yet. */
@@ -194,7 +198,7 @@ public final class ActionRunner {
         Consumer<NodeReply> done = reply -> {
             claiming.remove(name);
             if (reply.status() == NodeReply.Status.RETRY) {
-                threads.after(100, wake);
+                wakeAfter.accept(100);
             } else if (alone) {
                 wake.run(); // the other children waited for this one
             }
@@ -225,7 +229,7 @@ public final class ActionRunner {
         Consumer<NodeReply> done = reply -> {
             if (reply.status() == NodeReply.Status.RETRY) {
                 moving.remove(record.name());
-                threads.after(500, wake);
+                wakeAfter.accept(500);
             } else {
                 waiting.after(record.name(), next -> moveEnded(record.name(), next));
             }

@@ -76,6 +76,8 @@ public final class ReconcileLoop {
     /** When the last step of the pass began. */
     private long stepMillis;
 
+    private long plannedMillis = Long.MAX_VALUE;
+
     private volatile boolean closed;
 
     public ReconcileLoop(
@@ -114,6 +116,17 @@ public final class ReconcileLoop {
     public void wake() {
         news = true;
         again();
+    }
+
+    /**
+     * Starts a pass after this time or earlier. The caller must call this again if that pass comes too early. Any
+     * thread.
+     */
+    public void wakeAfter(long millis) {
+        thread.execute(() -> {
+            news = true;
+            againAfter(millis);
+        });
     }
 
     /** Starts a pass soon, which may compare only some of the records. */
@@ -206,7 +219,7 @@ public final class ReconcileLoop {
             if (!closed) {
                 LOG.warn("cannot compare the records with the cluster, and will try again: {}", e.toString());
                 LOG.debug("cannot compare the records with the cluster", e);
-                later(RETRY_MILLIS);
+                wakeAfter(RETRY_MILLIS);
             }
             over();
         } catch (Error e) {
@@ -215,8 +228,22 @@ public final class ReconcileLoop {
         }
     }
 
-    private void later(long millis) {
-        thread.schedule(this::wake, millis, TimeUnit.MILLISECONDS);
+    /**
+     * Plans a pass, unless an earlier one is planned. Each pass plans the next one, so separate timers would multiply.
+     */
+    private void againAfter(long millis) {
+        long due = time.millis() + millis;
+        if (due < plannedMillis) {
+            thread.schedule(() -> againIfPlanned(due), millis, TimeUnit.MILLISECONDS);
+            plannedMillis = due;
+        }
+    }
+
+    private void againIfPlanned(long due) {
+        if (due == plannedMillis) {
+            plannedMillis = Long.MAX_VALUE;
+            again();
+        }
     }
 
     private void compareAll(boolean sweeps) {
@@ -387,7 +414,7 @@ public final class ReconcileLoop {
                 .toList();
         if (!suspects.isEmpty()) {
             if (suspects.stream().anyMatch(record -> view.placementOf(record.spec()) != null)) {
-                later(SUSPECT_MILLIS); // whether a suspect may start also depends on children of other coordinators
+                wakeAfter(SUSPECT_MILLIS); // whether a suspect may start also depends on children of other coordinators
             }
             reads.read(registry::suspects, then);
         } else {
@@ -402,7 +429,7 @@ public final class ReconcileLoop {
         }
         long alone = host.coldStart.decided(input, actions, time.millis());
         if (alone > 0) {
-            later(alone);
+            wakeAfter(alone);
         }
         runner.run(actions, input);
         boolean waitsForStability =
@@ -410,7 +437,7 @@ public final class ReconcileLoop {
         // overdue claims need no early pass: this pass has handled them, or they wait for a node that is missing
         boolean waitsForClaims = overdueClaims.anyClaimPending();
         if (waitsForStability || waitsForClaims) {
-            thread.schedule(this::again, Math.max(50, settings.stableAfter().toMillis() / 4), TimeUnit.MILLISECONDS);
+            againAfter(Math.max(50, settings.stableAfter().toMillis() / 4));
         }
         boolean moves = !input.moving().isEmpty() || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
         if (!waitsForStability && !moves && isInOrder(input.view())) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,17 +36,20 @@ final class Takeover {
     private final long answerMillis;
     private final Function<Action.Assign, CompletableFuture<NodeReply>> assign;
     private final Runnable wake;
+    private final LongConsumer wakeAfter;
 
     /**
      * @param assign has a child claimed by its new node
      * @param wake wakes the {@link ReconcileLoop}
+     * @param wakeAfter wakes it after so many milliseconds, or earlier
      */
     Takeover(
             NodeContext context,
             ChildHost host,
             Claims claims,
             Function<Action.Assign, CompletableFuture<NodeReply>> assign,
-            Runnable wake) {
+            Runnable wake,
+            LongConsumer wakeAfter) {
         this.context = context;
         this.host = host;
         this.claims = claims;
@@ -54,6 +58,7 @@ final class Takeover {
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.assign = assign;
         this.wake = wake;
+        this.wakeAfter = wakeAfter;
     }
 
     /**
@@ -89,7 +94,7 @@ final class Takeover {
                             if (failure != null || late || answers.stream().anyMatch(Takeover::isMissing)) {
                                 // a node did not answer: claim nothing until it answers or is no longer a member
                                 LOG.debug("cannot ask all nodes about {} children yet", names.size(), failure);
-                                threads.after(100, wake);
+                                wakeAfter.accept(100);
                                 return CompletableFuture.completedFuture(false);
                             }
                             return assignIfAgreed(
@@ -117,7 +122,7 @@ final class Takeover {
             return CompletableFuture.completedFuture(false);
         }
         if (holdMillis > 0) {
-            threads.after(holdMillis, wake);
+            wakeAfter.accept(holdMillis);
             return CompletableFuture.completedFuture(false);
         }
         if (!guard.isClear(members)) {
@@ -131,7 +136,7 @@ final class Takeover {
             }
         }
         if (!running.isEmpty()) {
-            threads.after(500, wake); // an older instance may still be stopping
+            wakeAfter.accept(500); // an older instance may still be stopping
         }
         return allOf(assigned).thenApplyAsync(all -> true, Runnable::run);
     }

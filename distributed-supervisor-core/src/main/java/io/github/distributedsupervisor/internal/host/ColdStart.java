@@ -30,7 +30,9 @@ public final class ColdStart {
      * @return how long the other children still wait at most, in milliseconds; 0 when none has to wait
      */
     public long decided(ReconcileInput input, List<Action> actions, long nowMillis) {
-        boolean waited = input.arriving() > 0 || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
+        boolean waited = !input.moving().isEmpty()
+                || input.arriving() > 0
+                || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
         return waited ? asked(nowMillis) : 0;
     }
 

@@ -11,10 +11,12 @@ import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.version.MemberVersion;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -33,6 +35,7 @@ final class SimulatedHazelcast {
     private final Map<String, Member> known = new HashMap<>();
     private final Partition[] partitions = new Partition[Simulation.PARTITIONS];
     private final long[] ownerVersions = new long[Simulation.PARTITIONS];
+    private final List<Runnable> afterNextMembers = new ArrayList<>();
     private Set<Partition> allPartitions = Set.of();
     private Set<Member> members = Set.of();
     private Set<String> ids = Set.of();
@@ -132,6 +135,8 @@ final class SimulatedHazelcast {
         members = now;
         ids = new HashSet<>(current);
         membersVersion = version;
+        afterNextMembers.forEach(change -> node.after(simulation.between(0, 5), change));
+        afterNextMembers.clear();
     }
 
     private void setOwner(int partition, String owner) {
@@ -159,7 +164,7 @@ final class SimulatedHazelcast {
     /** @param then the version of the member list that the node must know first */
     void ownerChanged(int partition, String owner, long version, long then) {
         if (membersVersion < then) {
-            node.after(5, () -> ownerChanged(partition, owner, version, then));
+            afterNextMembers.add(() -> ownerChanged(partition, owner, version, then));
         } else if (version > ownerVersions[partition]) {
             ownerVersions[partition] = version;
             setOwner(partition, owner);

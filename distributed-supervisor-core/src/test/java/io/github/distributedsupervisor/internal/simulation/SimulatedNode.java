@@ -224,6 +224,10 @@ final class SimulatedNode {
         return transport;
     }
 
+    SimulatedThreads threads() {
+        return threads;
+    }
+
     NodeDirectory directory() {
         return directory;
     }

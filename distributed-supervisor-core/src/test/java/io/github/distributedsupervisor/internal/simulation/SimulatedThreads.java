@@ -16,6 +16,7 @@ final class SimulatedThreads implements Threads {
     private final SimulatedThread control;
     private final SimulatedThread timer;
     private final SimulatedThread others;
+    private int reads;
 
     SimulatedThreads(SimulatedNode node, Simulation simulation) {
         this.node = node;
@@ -23,6 +24,11 @@ final class SimulatedThreads implements Threads {
         this.control = ownThread("control");
         this.timer = ownThread("timer");
         this.others = ownThread("others");
+    }
+
+    /** How often the passes of this process have read records. */
+    int reads() {
+        return reads;
     }
 
     /** Continues after a pause of the process. */
@@ -55,7 +61,10 @@ final class SimulatedThreads implements Threads {
     /** Delays each query like a message, because it reads records of other nodes. */
     @Override
     public Executor readers() {
-        return query -> node.after(simulation.network.hop(), query);
+        return query -> {
+            reads++;
+            node.after(simulation.network.hop(), query);
+        };
     }
 
     @Override
