@@ -101,10 +101,13 @@ public class NodeParts {
                 guard,
                 relay,
                 open);
-        Runnable stopChildren = () -> threads.control().execute(() -> {
-            runner.expectAgain(host.snapshot());
-            host.fencing.begin(unsaved::keep);
-        });
+        Runnable stopChildren = () -> {
+            threads.control().execute(() -> {
+                runner.expectAgain(host.snapshot());
+                host.fencing.begin(unsaved::keep);
+            });
+            storeRestore.checkAgain();
+        };
         Runnable letChildrenRun = () -> {
             threads.control().execute(host.fencing::end); // on the control thread, so after an earlier stop
             loop.wake();

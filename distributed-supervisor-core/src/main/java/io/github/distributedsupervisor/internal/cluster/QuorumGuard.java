@@ -51,6 +51,9 @@ public class QuorumGuard {
      */
     private final Set<String> unheard = new HashSet<>();
 
+    /** When a quorum agreed that a lost member runs no children. */
+    private final Map<String, Long> agreedLosses = new HashMap<>();
+
     private final LastQuorum lastQuorum;
 
     private boolean informed;
@@ -202,6 +205,8 @@ public class QuorumGuard {
     /** Called when a quorum has agreed that only these members may still run children. */
     public synchronized void cleared(Set<String> members) {
         clear = true;
+        seen.removeAll(members);
+        seen.forEach(member -> agreedLosses.put(member, time.millis()));
         seen.clear();
         seen.addAll(members);
     }
@@ -227,6 +232,23 @@ public class QuorumGuard {
             return null;
         }
         return quorum.isOn() ? Set.copyOf(seen) : Set.of();
+    }
+
+    /**
+     * Whether a member has joined since some time, and is lost already. The condition of {@link #clearance} cannot name
+     * such a member.
+     *
+     * @param earlier the members at that time
+     */
+    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+        Set<String> lost = new HashSet<>(seen);
+        agreedLosses.forEach((member, at) -> {
+            if (at > sinceMillis) {
+                lost.add(member);
+            }
+        });
+        lost.removeAll(members);
+        return quorum.isOn() && !earlier.containsAll(lost);
     }
 
     /**
@@ -311,6 +333,7 @@ public class QuorumGuard {
         lastQuorum.sees(members);
         long forgotten = time.millis() - FORGET_DEPARTURES_MILLIS;
         heard.values().removeIf(at -> at < forgotten);
+        agreedLosses.values().removeIf(at -> at < forgotten);
         change(known -> known.forgetting(time.epochMillis() - FORGET_DEPARTURES_MILLIS));
     }
 

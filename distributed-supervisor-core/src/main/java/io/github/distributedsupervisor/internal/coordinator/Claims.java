@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Claims children that nobody runs: writes this node into their records, then starts them. Control thread only. */
@@ -75,6 +76,9 @@ public final class Claims {
     void remove(ChildRecord record) {
         Registry.Condition condition = clearance(record);
         if (condition != null && host.hasNothingOf(record.name())) {
+            if (record.hostedBy(directory.self())) {
+                host.renounce(record); // the start of this instance may still wait for the store
+            }
             records.remove(record, condition);
         }
     }
@@ -100,6 +104,7 @@ public final class Claims {
         byte[] state = unsaved.stateFor(record);
         ChildRecord anew = record.claimedBy(directory.self(), context.time().epochMillis());
         ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
+        Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());
         Consumer<NodeReply> failed = reply -> {
             open.remove(record.name());
@@ -109,7 +114,7 @@ public final class Claims {
             ChildRecord mine = Objects.requireNonNullElse(outcome.current(), claimed);
             try {
                 // hostedBy is false if a merge of a split cluster has changed the id of this node
-                if (outcome.applied() && mine.hostedBy(directory.self())) {
+                if (outcome.applied() && mine.hostedBy(directory.self()) && !overtaken.test(mine)) {
                     unsaved.forget(record.name()); // the record contains the state now
                     boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
                     host.begin(mine, ranHere ? StartReason.RESTART : reason, replyTo);
@@ -120,6 +125,25 @@ public final class Claims {
                 open.remove(record.name()); // must be last: Takeover.running must find the claim or the child
             }
         });
+    }
+
+    /**
+     * Called before a claim or a new record is written. The write can take so long that a new member starts the same
+     * child meanwhile and is then cut off. The child must not begin then.
+     *
+     * @return tells for the written record whether this may have happened. If the record names this node, it also
+     *     releases the child, so that the next claim gives it a higher incarnation
+     */
+    Predicate<ChildRecord> watchForOvertaking() {
+        long since = context.time().millis();
+        Set<String> earlier = directory.members();
+        return written -> {
+            boolean overtaken = context.guard().hasLostNewMember(since, earlier, directory.members());
+            if (overtaken && written.hostedBy(directory.self()) && host.renounce(written)) {
+                records.giveBack(written);
+            }
+            return overtaken;
+        };
     }
 
     /** Whether this node is claiming the child at the moment. Any thread. */

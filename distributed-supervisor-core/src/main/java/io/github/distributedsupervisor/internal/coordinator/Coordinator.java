@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +97,7 @@ public final class Coordinator {
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
         NodeReply notYet = storeRestore.whyNotYet(name); // must be first: the record may be restored after the read
         records.read(name, replyTo, record -> {
-            if (record == null && notYet != null) {
+            if ((record == null || record.phase() == Phase.REMOVED) && notYet != null) {
                 replyTo.accept(notYet);
             } else if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
                 onMissingRecord.run();
@@ -158,7 +159,11 @@ public final class Coordinator {
         } else if (!record.live() || record.established()) {
             replyTo.accept(NodeReply.ok(record.incarnation()));
         } else if (record.phase() == Phase.STARTING && record.host() != null) {
-            begin(record, replyTo);
+            if (claims.clearance(null) == null) {
+                replyTo.accept(NodeReply.RETRY); // a lost node may run another child with this name
+            } else {
+                begin(record, replyTo);
+            }
         } else if (record.phase() == Phase.QUARANTINED && failure != null) {
             replyTo.accept(NodeReply.quarantined(failure, record.incarnation()));
         } else if (waitsForItsNode(record.spec())) {
@@ -188,7 +193,9 @@ public final class Coordinator {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);
         };
+        Predicate<ChildRecord> overtaken = claims.watchForOvertaking();
         records.create(previous, created, condition, failed, outcome -> {
+            ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
             creationEnded(spec.name(), null);
             if (outcome.applied() && previous != null && !previous.failedToStart()) {
                 answers.put(previous.startId(), NodeReply.ok(0));
@@ -199,9 +206,11 @@ public final class Coordinator {
                 start(spec, id, replyTo);
             } else if (node == null) {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
+            } else if (overtaken.test(written)) {
+                replyTo.accept(NodeReply.RETRY);
             } else {
                 directory.placed(node);
-                begin(Objects.requireNonNullElse(outcome.current(), created), replyTo);
+                begin(written, replyTo);
             }
         });
         creations.put(spec.name(), new ArrayList<>()); // the creation ends later, on this thread

@@ -40,7 +40,9 @@ public final class StoreRestore {
     private Set<String> members = Set.of();
     private Set<String> unreadable = Set.of();
     private boolean underWay;
-    private boolean memberLeft;
+    /** Whether the running attempt began before {@link #checkAgain}. */
+    private boolean outdated;
+
     private boolean newlyCoordinated;
     private @Nullable Throwable failure;
 
@@ -89,8 +91,7 @@ public final class StoreRestore {
             return;
         }
         if (!currentMembers.containsAll(members)) {
-            checked.clear();
-            memberLeft = true;
+            checkAgain();
         }
         members = currentMembers;
         Set<Object> unchecked = new HashSet<>(coordinated);
@@ -109,8 +110,14 @@ public final class StoreRestore {
         if (underWay || (failure != null && !sweep)) {
             return;
         }
-        memberLeft = false;
+        outdated = false;
         execute(() -> restore(unchecked, wake));
+    }
+
+    /** Marks all partitions as unchecked, because nodes that this one does not reach may have saved records. */
+    public synchronized void checkAgain() {
+        checked.clear();
+        outdated = true;
     }
 
     /**
@@ -209,7 +216,7 @@ public final class StoreRestore {
 
     /** Notes the result of an attempt. Returns whether the store has just begun to fail or to work again. */
     private synchronized boolean finished(Set<Object> keys, @Nullable Throwable newFailure) {
-        if (!memberLeft) {
+        if (!outdated) {
             keys.forEach(key -> checked.add(numberOf(key)));
         }
         boolean news = (failure == null) != (newFailure == null);

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,32 +41,59 @@ final class GridRestore {
     }
 
     /**
-     * Copies the missing records of some partitions. Blocks.
+     * Copies the missing records of some partitions. Also replaces a tombstone by a later child with its name, because the
+     * tombstone may come from a backup that has missed the start of that child. Blocks.
      *
      * @param partitionKeys one key from each of these partitions
      * @return the number of copied records
      */
     int run(Set<Object> partitionKeys) throws Exception {
-        List<String> missing = missing(partitionKeys);
-        for (int from = 0; from < missing.size(); from += CHUNK) {
-            put(
-                    store.load(missing.subList(from, Math.min(from + CHUNK, missing.size())))
-                            .values(),
-                    record -> null);
+        Map<String, ChildRecord> tombstones = new HashMap<>();
+        List<String> names = missingOrRemoved(partitionKeys, tombstones);
+        int copied = 0;
+        for (int from = 0; from < names.size(); from += CHUNK) {
+            Collection<ChildRecord> found = store.load(names.subList(from, Math.min(from + CHUNK, names.size())))
+                    .values();
+            found.removeIf(record -> !replaces(record, tombstones.get(record.name())));
+            put(found, record -> tombstones.get(record.name()));
+            copied += found.size();
         }
-        return missing.size();
+        return copied;
     }
 
-    private List<String> missing(Set<Object> partitionKeys) {
-        Set<Integer> wanted = new HashSet<>();
-        partitionKeys.forEach(key -> wanted.add(partitionOf(key)));
-        Set<String> missing = new HashSet<>(store.names());
-        missing.removeIf(name -> !wanted.contains(partitionOf(name)));
-        if (!missing.isEmpty()) {
-            missing.removeAll(
-                    present.names(Predicates.multiPartitionPredicate(partitionKeys, Predicates.alwaysTrue())));
+    /**
+     * The names in the store that have no record in the grid, or a tombstone.
+     *
+     * @param tombstones gets the tombstones of the grid
+     */
+    private List<String> missingOrRemoved(Set<Object> partitionKeys, Map<String, ChildRecord> tombstones) {
+        Map<Integer, Set<String>> stored = store.names().stream()
+                .collect(Collectors.groupingBy(this::partitionOf, Collectors.toCollection(HashSet::new)));
+        List<String> result = new ArrayList<>();
+        for (Object key : partitionKeys) { // one at a time, because the records contain states
+            Set<String> names = stored.get(partitionOf(key));
+            if (names == null) {
+                continue;
+            }
+            for (ChildRecord record :
+                    present.where(Predicates.multiPartitionPredicate(Set.of(key), Predicates.alwaysTrue()))) {
+                if (record.phase() == Phase.REMOVED) {
+                    tombstones.put(record.name(), record);
+                } else {
+                    names.remove(record.name());
+                }
+            }
+            result.addAll(names);
         }
-        return new ArrayList<>(missing);
+        return result;
+    }
+
+    private static boolean replaces(ChildRecord stored, @Nullable ChildRecord tombstone) {
+        return tombstone == null
+                || (stored.live()
+                        && !stored.unreadable()
+                        && stored.incarnation() > tombstone.incarnation()
+                        && !stored.startId().equals(tombstone.startId()));
     }
 
     /**

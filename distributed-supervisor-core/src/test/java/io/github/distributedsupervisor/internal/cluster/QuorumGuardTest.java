@@ -51,6 +51,22 @@ class QuorumGuardTest {
     }
 
     @Test
+    void memberThatCameAndWentIsRemembered() {
+        Set<String> earlier = Set.of("a", "b");
+        long since = clocks.millis();
+        guard.cleared(earlier);
+        guard.isClear(Set.of("a", "b", "new"));
+        assertThat(guard.hasLostNewMember(since, earlier, Set.of("a", "new"))).isFalse();
+        assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
+
+        clocks.pass(1_000);
+        guard.cleared(earlier);
+
+        assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
+        assertThat(guard.hasLostNewMember(clocks.millis(), earlier, earlier)).isFalse();
+    }
+
+    @Test
     void leaseStartsWhenItWasRequested() {
         Lease.Moment asked = guard.lease().now();
         clocks.pass(1_000);

@@ -83,7 +83,8 @@ final class Referee {
                         || !partitionsLost.isEmpty(),
                 () -> "a finished job begins again: " + process + " after " + finished);
         long state = states.getOrDefault(process.madeBy(), 0L);
-        if (simulation.grid.agrees()) { // else this may be a move on a node that is already cut off
+        // a node that is already cut off may still start children until its lease ends
+        if (simulation.grid.agrees() && process.node().seesQuorum()) {
             states.put(process.madeBy(), Math.max(state, process.handled()));
         }
         check(
@@ -166,6 +167,11 @@ final class Referee {
     void ended(SimulatedProcess process) {
         simulation.trace(process, "ended");
         alive.get(process.name()).remove(process);
+        if (finished != null
+                && finished.name().equals(process.name())
+                && !finished.madeBy().equals(process.madeBy())) {
+            finished = null; // from now on, a very late copy of its start request may start it again
+        }
     }
 
     void gone(SimulatedNode node) {

@@ -148,7 +148,7 @@ final class SimulatedClients {
         });
     }
 
-    private void start(String name, Restart restart) {
+    void start(String name, Restart restart) {
         start(name, restart, () -> simulation.referee.started(name));
     }
 

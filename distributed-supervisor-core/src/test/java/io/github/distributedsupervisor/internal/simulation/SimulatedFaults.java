@@ -65,7 +65,8 @@ final class SimulatedFaults {
 
     /** Called before a node writes a record. */
     void writes(SimulatedNode writer, ChildRecord record) {
-        if (atClaim == 0 || record.phase() != Phase.STARTING) {
+        boolean joining = simulation.elapsed() <= SimulatedGrid.LONGEST_JOIN; // see mayJoin
+        if (atClaim == 0 || record.phase() != Phase.STARTING || joining) {
             return;
         }
         atClaim--;
@@ -282,10 +283,21 @@ final class SimulatedFaults {
     }
 
     private void cut(String how, List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
+        if (others.stream().anyMatch(this::isUnknownAndAlone)) {
+            return;
+        }
         simulation.trace("THE NETWORK IS CUT", how, some);
         separate(some, others, direction);
         simulation.grid.checkAfter(simulation.between(300, 5_000));
         simulation.after(simulation.between(300, 12_000), this::heal);
+    }
+
+    /** Whether a node counts only itself, and no other node sees it as a member yet. See docs/simulation.md. */
+    private boolean isUnknownAndAlone(SimulatedNode node) {
+        return node.knowsNoOther()
+                && node.directory().members().size() > 1
+                && ready().stream()
+                        .noneMatch(other -> other != node && other.hazelcast().sees(node.id()));
     }
 
     /** @param direction which messages are lost: 0 for those of the first group, 1 for those to it, 2 for both */

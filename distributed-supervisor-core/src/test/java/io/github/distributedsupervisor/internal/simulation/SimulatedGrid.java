@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 /** Splits the cluster when members lose their connections, and merges the parts when they are connected again. */
 final class SimulatedGrid {
 
+    static final long LONGEST_JOIN = 500;
     private static final long MOST_STOPPING = 5_000;
 
     private final Simulation simulation;
@@ -84,7 +85,7 @@ final class SimulatedGrid {
     void join(SimulatedNode node, BooleanSupplier allowed) {
         boolean first = clusters.isEmpty() && joining == 0;
         joining++;
-        simulation.after(first ? 0 : simulation.between(10, 500), () -> {
+        simulation.after(first ? 0 : simulation.between(10, LONGEST_JOIN), () -> {
             joining--;
             if (!clusters.isEmpty() && clusters.stream().allMatch(SimulatedCluster::frozen)) {
                 join(node, allowed);

@@ -312,6 +312,10 @@ final class SimulatedNode {
         return guard.counted() < 2;
     }
 
+    boolean seesQuorum() {
+        return directory.members().size() >= guard.needed();
+    }
+
     boolean mayRun() {
         return guard.holds() || !simulation.uses(Mitigation.LEASE_CHECK);
     }

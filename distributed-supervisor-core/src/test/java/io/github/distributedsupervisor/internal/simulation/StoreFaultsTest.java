@@ -1,0 +1,119 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Sequences of faults that the random seeds reach only once in many thousands. */
+class StoreFaultsTest {
+
+    private static final String NAME = "child-0";
+    private static final long SEED = LongStream.iterate(0, seed -> seed + 1)
+            .filter(seed -> Scenario.of(seed) == Scenario.STORE)
+            .findFirst()
+            .orElseThrow();
+
+    private final Simulation simulation = new Simulation(SEED, Set.of(), false);
+    private final SimulatedClients clients = new SimulatedClients(simulation);
+
+    @BeforeEach
+    void startCluster() {
+        simulation.calmDown();
+        simulation.leases = List.of(Simulation.LONGEST_LEASE);
+        join(3);
+    }
+
+    /** A merge marks the record like this when the other side has removed the child. */
+    @Test
+    void childRemovedDuringItsSaveNeverBegins() {
+        simulation.storeMillis = 9_000;
+        clients.start(NAME, Restart.PERMANENT);
+        run(100);
+        ChildRecord starting = record(NAME);
+        assertThat(starting.phase()).isEqualTo(Phase.STARTING);
+
+        anyNode().registry().compareAndSet(starting, starting.stopping(starting.changedAt()));
+        run(10_000);
+
+        assertThat(record(NAME).phase()).isEqualTo(Phase.REMOVED);
+        assertThat(simulation.referee.starts()).isZero();
+    }
+
+    @Test
+    void storedChildReplacesOutdatedTombstone() {
+        clients.start(NAME, Restart.PERMANENT);
+        run(1_000);
+        anyNode().transport().asked(NodeRequest.terminate(NAME, record(NAME), 0), reply -> {});
+        run(1_000);
+        ChildRecord tombstone = record(NAME);
+        assertThat(tombstone.live()).isFalse();
+        clients.start(NAME, Restart.PERMANENT);
+        run(1_000);
+        ChildRecord later = record(NAME);
+
+        SimulatedNode host = simulation.nodeOf(later.host());
+        host.registry().compareAndSet(later, tombstone); // like a backup that has missed the second start
+        run(20);
+        simulation.end(host, 0);
+        run(15_000);
+
+        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(record(NAME).startId()).isEqualTo(later.startId());
+    }
+
+    @Test
+    void survivorRestoresWhatLostMajorityHasSaved() {
+        List<SimulatedNode> majority = simulation.nodes().subList(0, 2);
+        SimulatedNode survivor = simulation.nodes().get(2);
+        for (SimulatedNode other : majority) {
+            simulation.network.cut(other, survivor);
+            simulation.network.cut(survivor, other);
+        }
+        simulation.grid.checkAfter(0); // so the survivor checks the store while it still has its lease
+        run(8_000);
+        List<String> names = simulation.names.subList(0, Simulation.PARTITIONS);
+        names.forEach(name -> clients.start(name, Restart.PERMANENT));
+        run(8_000);
+        assertThat(simulation.store.names()).containsAll(names);
+
+        majority.forEach(node -> simulation.end(node, 0));
+        simulation.network.heal();
+        run(8_000);
+        join(2);
+        run(15_000);
+
+        assertThat(names).allSatisfy(name -> assertThat(record(name).phase()).isEqualTo(Phase.RUNNING));
+    }
+
+    private void join(int nodes) {
+        for (int i = 0; i < nodes; i++) {
+            simulation.grid.join(simulation.newNode());
+        }
+        run(5_000);
+    }
+
+    private SimulatedNode anyNode() {
+        return simulation.grid.only().members().get(0);
+    }
+
+    private ChildRecord record(String name) {
+        return simulation
+                .grid
+                .only()
+                .owner(Simulation.partitionOf(name))
+                .store()
+                .read(name);
+    }
+
+    private void run(long millis) {
+        simulation.runUntil(simulation.now() + millis);
+    }
+}
