@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies records that exist only in the store into the grid. A partition is checked when this node becomes its
- * coordinator, and again when records are missing in it. After a member has left, all partitions of this coordinator
- * are checked again, because all copies in the grid may be lost. Until a partition is checked, it is not known whether
- * a name in it is free. Failed attempts are repeated.
+ * coordinator, and again when records are missing in it. After a member has left or this node was cut off, all its
+ * partitions are checked again, because the copies in the grid may be lost or outdated. Until a partition is checked, it
+ * is not known whether a name in it is free. Failed attempts are repeated.
  */
 public final class StoreRestore {
 
