@@ -235,12 +235,15 @@ public class QuorumGuard {
     }
 
     /**
-     * Whether a member has joined since some time, and is lost already. The condition of {@link #clearance} cannot name
+     * Whether a member has joined after the given time and is already lost. The condition of {@link #clearance} cannot name
      * such a member.
      *
      * @param earlier the members at that time
      */
     public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+        if (!quorum.isOn()) {
+            return false;
+        }
         Set<String> lost = new HashSet<>(seen);
         agreedLosses.forEach((member, at) -> {
             if (at > sinceMillis) {
@@ -248,7 +251,7 @@ public class QuorumGuard {
             }
         });
         lost.removeAll(members);
-        return quorum.isOn() && !earlier.containsAll(lost);
+        return !earlier.containsAll(lost);
     }
 
     /**

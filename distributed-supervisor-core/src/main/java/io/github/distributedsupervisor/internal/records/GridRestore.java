@@ -41,8 +41,8 @@ final class GridRestore {
     }
 
     /**
-     * Copies the missing records of some partitions. Also replaces a tombstone by a later child with its name, because the
-     * tombstone may come from a backup that has missed the start of that child. Blocks.
+     * Copies the missing records of some partitions. Also replaces a tombstone by a later child with its name, because
+     * the tombstone may come from a backup that has missed the start of that child. Blocks.
      *
      * @param partitionKeys one key from each of these partitions
      * @return the number of copied records
