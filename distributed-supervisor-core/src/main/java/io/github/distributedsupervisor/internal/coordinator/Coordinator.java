@@ -97,7 +97,7 @@ public final class Coordinator {
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
         NodeReply notYet = storeRestore.whyNotYet(name); // must be first: the record may be restored after the read
         records.read(name, replyTo, record -> {
-            if ((record == null || record.phase() == Phase.REMOVED) && notYet != null) {
+            if ((record == null || !record.live()) && notYet != null) {
                 replyTo.accept(notYet);
             } else if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
                 onMissingRecord.run();

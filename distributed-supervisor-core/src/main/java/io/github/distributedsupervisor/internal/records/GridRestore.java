@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.PartitionService;
-import com.hazelcast.query.Predicates;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -75,9 +74,8 @@ final class GridRestore {
             if (names == null) {
                 continue;
             }
-            for (ChildRecord record :
-                    present.where(Predicates.multiPartitionPredicate(Set.of(key), Predicates.alwaysTrue()))) {
-                if (record.phase() == Phase.REMOVED) {
+            for (ChildRecord record : present.inPartitions(Set.of(key))) {
+                if (!record.live()) {
                     tombstones.put(record.name(), record);
                 } else {
                     names.remove(record.name());

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.query.Predicate;
+import com.hazelcast.query.Predicates;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -47,6 +48,13 @@ final class ManyRecords {
         return records;
     }
 
+    /** @param partitionKeys one key from each of these partitions */
+    List<ChildRecord> inPartitions(Set<Object> partitionKeys) {
+        return partitionKeys.isEmpty()
+                ? List.of()
+                : where(Predicates.multiPartitionPredicate(partitionKeys, Predicates.alwaysTrue()));
+    }
+
     List<ChildRecord> named(Set<String> names) {
         List<ChildRecord> records = new ArrayList<>();
         try {
@@ -73,7 +81,7 @@ final class ManyRecords {
     }
 
     /** The matching names. Keys that are not strings are ignored. */
-    Set<String> names(Predicate<String, ?> condition) {
+    private Set<String> names(Predicate<String, ?> condition) {
         Set<String> names = new HashSet<>();
         for (Iterator<?> keys = map.keySet(untyped(condition)).iterator(); keys.hasNext(); ) {
             try {

@@ -322,9 +322,7 @@ public class Registry implements Records {
      * @param partitionKeys one key from each of these partitions
      */
     public List<ChildRecord> inPartitions(Set<Object> partitionKeys) {
-        return partitionKeys.isEmpty()
-                ? List.of()
-                : all.where(Predicates.multiPartitionPredicate(partitionKeys, Predicates.alwaysTrue()));
+        return all.inPartitions(partitionKeys);
     }
 
     /** The records of existing children that may have caused the death of a node. Searches all records. Blocks. */
