@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import java.io.BufferedReader;
+import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A line has the form {@code <nanos> <name> <incarnation> <event> <count>}. More words may follow. All writers must
  * take the nanoseconds from the same clock. On Linux, macOS and Windows, {@link System#nanoTime()} is the same clock
  * for all processes of one machine. The count is the state of the child, such as the number of messages it has handled.
- * An incomplete last line is ignored, because a killed process may leave one.
+ * An incomplete last line is ignored, because its process was killed or is still writing it.
  *
  * <p>An instance counts as running from its first line to its last line. Not for use by several threads at once.
  */
@@ -116,31 +114,10 @@ public final class WitnessLog {
         WitnessLog log = new WitnessLog();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
             for (Path file : files) {
-                try (BufferedReader reader = Files.newBufferedReader(file)) {
-                    log.addAll(reader, endsWithLine(file));
-                }
+                CompleteLines.read(file, log::add);
             }
         }
         return log;
-    }
-
-    private static boolean endsWithLine(Path file) throws IOException {
-        long size = Files.size(file);
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            ByteBuffer end = ByteBuffer.allocate(1);
-            return size == 0 || (channel.position(size - 1).read(end) == 1 && end.get(0) == '\n');
-        }
-    }
-
-    private void addAll(BufferedReader reader, boolean complete) throws IOException {
-        String line = reader.readLine();
-        while (line != null) {
-            String next = reader.readLine();
-            if (next != null || complete) {
-                add(line);
-            }
-            line = next;
-        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,9 @@ final class JobRuns {
             for (Path file : files.filter(each -> each.toString().endsWith(JobLog.SUFFIX))
                     .toList()) {
                 String name = file.getFileName().toString();
-                runs.read(name.substring(0, name.length() - JobLog.SUFFIX.length()), Files.readAllLines(file));
+                List<String> lines = new ArrayList<>();
+                CompleteLines.read(file, lines::add);
+                runs.read(name.substring(0, name.length() - JobLog.SUFFIX.length()), lines);
             }
         }
         return runs;

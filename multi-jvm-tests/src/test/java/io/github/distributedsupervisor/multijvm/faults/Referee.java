@@ -3,9 +3,8 @@ package io.github.distributedsupervisor.multijvm.faults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.test.WitnessLog;
 import io.github.distributedsupervisor.test.WitnessLog.Event;
-import java.io.BufferedReader;
+import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,26 +132,10 @@ final class Referee {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 String process = name.substring(0, name.length() - WitnessLog.SUFFIX.length());
-                try (BufferedReader reader = Files.newBufferedReader(file)) {
-                    String line = reader.readLine();
-                    for (String next = reader.readLine(); next != null; next = reader.readLine()) {
-                        referee.add(process, line);
-                        line = next;
-                    }
-                    if (line != null && endsWithLineBreak(file)) {
-                        referee.add(process, line);
-                    }
-                }
+                CompleteLines.read(file, line -> referee.add(process, line));
             }
         }
         return referee;
-    }
-
-    private static boolean endsWithLineBreak(Path file) throws IOException {
-        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "r")) {
-            bytes.seek(bytes.length() - 1);
-            return bytes.read() == '\n';
-        }
     }
 
     /** Adds a line. The lines of one process must be added in the order in which they were written. */
