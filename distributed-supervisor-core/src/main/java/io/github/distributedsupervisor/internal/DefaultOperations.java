@@ -374,10 +374,8 @@ final class DefaultOperations implements SupervisorOperations {
      * because no quorum confirms the lease of that node.
      */
     Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
-        CompletableFuture<@Nullable ChildRecord> confirmed = read(name)
-                .thenComposeAsync(
-                        record -> parts.host().confirmation().thenApplyAsync(done -> record, Runnable::run),
-                        Runnable::run);
+        CompletableFuture<@Nullable ChildRecord> confirmed =
+                parts.node().keeper().confirmedRead(() -> read(name));
         try {
             return result(confirmed, patience);
         } catch (SupervisorException e) {

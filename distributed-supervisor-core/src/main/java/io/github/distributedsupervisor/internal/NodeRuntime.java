@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.Audit;
@@ -224,6 +225,10 @@ final class NodeRuntime {
     /** Describes this node for operators. */
     NodeReport report() {
         return node.queries.report(drained, context.registry().storeReport());
+    }
+
+    LeaseKeeper keeper() {
+        return node.keeper;
     }
 
     /** Counts the inconsistencies that lasted for several sweeps. */

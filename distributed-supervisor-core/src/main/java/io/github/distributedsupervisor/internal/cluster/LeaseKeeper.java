@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,6 +158,18 @@ public final class LeaseKeeper {
             turnNow();
         }
         return confirmed;
+    }
+
+    /**
+     * Reads something, and completes when a {@link #confirmation} proves that the result was not outdated. A read that
+     * began without a lease is repeated, because the confirmation may come only after a split has ended. Any thread.
+     */
+    public <T extends @Nullable Object> CompletableFuture<T> confirmedRead(Supplier<CompletableFuture<T>> read) {
+        boolean held = !started || lease.holds();
+        CompletableFuture<T> confirmed = read.get()
+                .thenComposeAsync(
+                        result -> confirmation().thenApplyAsync(done -> result, Runnable::run), Runnable::run);
+        return held ? confirmed : confirmed.thenComposeAsync(outdated -> confirmedRead(read), Runnable::run);
     }
 
     private void failConfirmations(Exception why) {

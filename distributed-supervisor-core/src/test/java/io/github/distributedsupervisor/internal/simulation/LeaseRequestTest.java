@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,26 @@ class LeaseRequestTest {
         }
 
         assertThat(node.transport().requests() - before).isLessThan(3 * millis);
+    }
+
+    @Test
+    void readWithoutLeaseIsRepeatedAfterConfirmation() {
+        Simulation simulation = new Simulation(1, Set.of(), false);
+        List<SimulatedNode> nodes = startNodes(simulation, 3);
+        SimulatedNode node = nodes.get(0);
+        simulation.runUntil(simulation.now() + 5_000);
+        nodes.subList(1, 3).forEach(other -> simulation.network.cut(other, node));
+        simulation.runUntil(simulation.now() + 2 * Simulation.LONGEST_LEASE.toMillis());
+        assertThat(node.guard().holds()).isFalse();
+        AtomicReference<String> record = new AtomicReference<>("outdated");
+
+        CompletableFuture<String> read =
+                node.keeper().confirmedRead(() -> CompletableFuture.completedFuture(record.get()));
+        record.set("merged");
+        simulation.network.heal();
+        simulation.runUntil(simulation.now() + 5_000);
+
+        assertThat(read).isCompletedWithValue("merged");
     }
 
     static List<SimulatedNode> startNodes(Simulation simulation, int size) {

@@ -226,11 +226,8 @@ final class SimulatedClients {
             later(() -> terminate(name, deadline, then));
             return;
         }
-        CompletableFuture<@Nullable ChildRecord> confirmed = asker.registry()
-                .read(name)
-                .thenComposeAsync(
-                        record -> asker.keeper().confirmation().thenApplyAsync(done -> record, Runnable::run),
-                        Runnable::run);
+        CompletableFuture<@Nullable ChildRecord> confirmed =
+                asker.keeper().confirmedRead(() -> asker.registry().read(name));
         confirmed.whenCompleteAsync(
                 (record, failure) -> {
                     if (failure != null) {

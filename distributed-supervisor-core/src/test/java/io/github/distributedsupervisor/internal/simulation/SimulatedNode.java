@@ -382,8 +382,10 @@ final class SimulatedNode {
                 .rest(DRAIN)
                 .whenCompleteAsync(
                         (empty, failure) -> after(simulation.between(0, 4_000), () -> {
-                            simulation.trace(id, "TAKES CHILDREN AGAIN");
-                            parts.drain.takeAgain();
+                            if (!leaving) { // like NodeRuntime.undrain
+                                simulation.trace(id, "TAKES CHILDREN AGAIN");
+                                parts.drain.takeAgain();
+                            }
                         }),
                         threads.control());
     }
