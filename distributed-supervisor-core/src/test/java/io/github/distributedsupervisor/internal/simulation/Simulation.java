@@ -71,6 +71,8 @@ final class Simulation {
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
 
+    long leastStoreMillis = 1;
+
     /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
     List<Duration> leases = List.of(LEASE, LONGEST_LEASE, LEASE.dividedBy(2));
 

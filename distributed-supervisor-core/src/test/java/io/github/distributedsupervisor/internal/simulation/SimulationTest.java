@@ -74,12 +74,6 @@ class SimulationTest {
                 .isEmpty();
     }
 
-    /** In this seed, a write arrives after a new member has started the same child and was cut off. */
-    @Test
-    void overtakenStartGetsNewIncarnation() {
-        assertThat(failureOf(83_024, Set.of())).isNull();
-    }
-
     @Test
     void sameSeedGivesSameTrace() {
         Simulation first = new Simulation(7, Set.of(), true);

@@ -47,6 +47,29 @@ class StoreFaultsTest {
         assertThat(simulation.referee.starts()).isZero();
     }
 
+    /** The member that came and went may have started the same child, with a higher incarnation. */
+    @Test
+    void overtakenStartGetsNewIncarnation() {
+        simulation.leastStoreMillis = 3_000;
+        simulation.storeMillis = 3_100;
+        clients.start(NAME, Restart.PERMANENT);
+        run(100);
+        ChildRecord starting = record(NAME);
+
+        SimulatedNode visitor = simulation.newNode();
+        simulation.grid.join(visitor);
+        run(1_000);
+        simulation.end(visitor, 0);
+        run(3_000);
+        simulation.leastStoreMillis = 1;
+        simulation.storeMillis = 10;
+        run(20_000);
+
+        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(record(NAME).incarnation()).isGreaterThan(starting.incarnation());
+        assertThat(simulation.referee.starts()).isOne();
+    }
+
     @Test
     void storedChildReplacesOutdatedTombstone() {
         clients.start(NAME, Restart.PERMANENT);
