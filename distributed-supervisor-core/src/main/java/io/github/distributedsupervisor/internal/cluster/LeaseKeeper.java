@@ -161,8 +161,9 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Reads something, and completes when a {@link #confirmation} proves that the result was not outdated. A read that
-     * began without a lease is repeated, because the confirmation may come only after a split has ended. Any thread.
+     * Reads something, and completes after a {@link #confirmation}. With a quorum and after {@link #start}, this proves
+     * that the result was not outdated. A read that began without a lease is repeated, because the confirmation may
+     * come only after a split has ended. Any thread.
      */
     public <T extends @Nullable Object> CompletableFuture<T> confirmedRead(Supplier<CompletableFuture<T>> read) {
         boolean held = !started || lease.holds();
