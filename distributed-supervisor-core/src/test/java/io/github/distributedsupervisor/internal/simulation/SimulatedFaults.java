@@ -253,6 +253,7 @@ final class SimulatedFaults {
         int counted = Integer.MAX_VALUE; // some nodes may not know yet that another one has left
         boolean forgotten = true; // whether all leases that lost nodes have confirmed are over
         boolean whole = simulation.grid.quiet() && simulation.network.isWhole();
+        boolean reached = another == null; // a process that finds no member runs all children alone
         for (SimulatedNode node : simulation.nodes()) {
             if (node.over()) {
                 forgotten &= simulation.now() - node.endedAt()
@@ -260,10 +261,11 @@ final class SimulatedFaults {
             } else if (node != another) {
                 alive++;
                 whole &= !node.paused();
+                reached |= !node.paused();
                 counted = Math.min(counted, node.guard().counted());
             }
         }
-        return alive < MOST_NODES && (whole || (alive < counted && forgotten));
+        return alive < MOST_NODES && (whole || (alive < counted && forgotten && reached));
     }
 
     private void pause(SimulatedNode node, long millis, boolean clockStands) {
