@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A coordinator counts missing, duplicate and orphaned children, and they are repaired. */
+@Tag("slow")
 class AuditorTest {
 
     private static final int COUNT = 30;
@@ -77,7 +78,6 @@ class AuditorTest {
         return node.supervisor().statistics().audit();
     }
 
-    @Tag("slow")
     @Test
     void aMissingChildIsCountedAndRepaired() {
         startTwoNodes();

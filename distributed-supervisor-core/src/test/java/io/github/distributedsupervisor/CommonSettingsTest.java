@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node with other settings cannot join, but lease and quorum may differ during a rolling restart. */
@@ -29,6 +30,7 @@ class CommonSettingsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void rollingRestartMayChangeLeaseAndQuorum() {
         AtomicInteger added = new AtomicInteger();

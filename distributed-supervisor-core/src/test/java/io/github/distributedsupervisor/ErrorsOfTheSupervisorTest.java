@@ -12,9 +12,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The supervisor continues to work after an {@code Error} on one of its threads. */
+@Tag("slow")
 class ErrorsOfTheSupervisorTest {
 
     private static final int COUNT = 20;

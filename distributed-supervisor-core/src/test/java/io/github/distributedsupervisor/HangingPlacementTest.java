@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Children start and fail over while the placement strategy of the application hangs. */
+@Tag("slow")
 class HangingPlacementTest {
 
     private static final int COUNT = 20;

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class LeavingNodeTest {
         return child;
     }
 
+    @Tag("slow")
     @Test
     void childStartsElsewhereAfterStuckHandlerEnds() {
         ChildRef child = startStuckChild();
@@ -84,6 +86,7 @@ class LeavingNodeTest {
         assertThat(hostOf(child.name())).isNotEqualTo(leaving.id());
     }
 
+    @Tag("slow")
     @Test
     void closedNodeKeepsStuckChild() {
         ChildRef child = startStuckChild();

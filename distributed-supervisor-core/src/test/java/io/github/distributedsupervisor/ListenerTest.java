@@ -304,6 +304,7 @@ class ListenerTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void stuckChildIsAbandonedWhenNodeLeaves() {
         try (Observed observed = new Observed(2, NodeMonitoring.EVERY_NODE)) {
@@ -345,6 +346,7 @@ class ListenerTest {
                 .hasMessageContaining("abandoned");
     }
 
+    @Tag("slow")
     @Test
     void largeExceptionsFillQueueOfBlockedListener() {
         Logger crashes = (Logger) LoggerFactory.getLogger(ChildHost.class);

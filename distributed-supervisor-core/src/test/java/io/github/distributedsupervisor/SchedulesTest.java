@@ -67,6 +67,7 @@ class SchedulesTest {
                         .toList());
     }
 
+    @Tag("slow")
     @Test
     void reminderWakesSleepingChildOnce() {
         start(2);
@@ -271,6 +272,7 @@ class SchedulesTest {
         assertThat(timesOf("held")).isSorted().doesNotHaveDuplicates();
     }
 
+    @Tag("slow")
     @Test
     void pauseAlsoStopsRunsWaitingForBusyChild() {
         start(1);

@@ -157,6 +157,7 @@ class SeveralNodesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void childrenFailOverWithoutHazelcastEvents() {
         try (TestCluster cluster = new TestCluster(
@@ -196,6 +197,7 @@ class SeveralNodesTest {
     }
 
     /** Writes only the record of a claim, as if the node was cut off before it started the child. */
+    @Tag("slow")
     @Test
     void claimedButUnstartedChildIsStarted() throws Exception {
         ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Without a quorum, a paused node asks the others whether they removed it before it continues. */
 @Timeout(180)
 @SupervisorClusterTest(childTypes = CounterChild.class, configurer = PausedNodeTest.LateMerge.class)
+@Tag("slow")
 class PausedNodeTest {
 
     private static final int CHILDREN = 24;
@@ -38,7 +39,6 @@ class PausedNodeTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void stopsChildrenWhenOthersRemovedIt() {
         startAll();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
         childTypes = {CounterChild.class, SplitMergeTest.Diary.class},
         allowOverlapWhilePartitioned = false,
         configurer = QuorumTest.Majority.class)
+@Tag("slow")
 class QuorumTest {
 
     private static final List<String> NAMES =
@@ -41,7 +42,6 @@ class QuorumTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void onlyLargerSideRunsChildrenDuringSplit() {
         startAll();
@@ -55,7 +55,6 @@ class QuorumTest {
         cluster.awaitSettled();
     }
 
-    @Tag("slow")
     @Test
     void childrenOfKilledNodeMoveToOthers() {
         startAll();
@@ -65,7 +64,6 @@ class QuorumTest {
         awaitAllOutsideOf(1);
     }
 
-    @Tag("slow")
     @Test
     void childrenStopBelowQuorumAndReturnWithIt() {
         killAllButOne();
@@ -81,7 +79,6 @@ class QuorumTest {
         awaitAllOutsideOf(0);
     }
 
-    @Tag("slow")
     @Test
     void acceptingLostNodesStartsChildrenAgain() {
         killAllButOne();
@@ -91,7 +88,6 @@ class QuorumTest {
         awaitAllOutsideOf(0, 1);
     }
 
-    @Tag("slow")
     @Test
     void nodesThatLeaveNormallyReduceTheQuorum() {
         startAll();
@@ -102,7 +98,6 @@ class QuorumTest {
         awaitAllOutsideOf(0, 1);
     }
 
-    @Tag("slow")
     @Test
     void childrenOfPausedNodeMoveToOthers() {
         startAll();
@@ -132,7 +127,6 @@ class QuorumTest {
         assertThat(cluster.supervisor(1).children()).containsOnlyKeys(NAMES);
     }
 
-    @Tag("slow")
     @Test
     void cutOffNodeConfirmsNoPauseOfSchedules() {
         String name = nameOfFirstNode();
@@ -148,7 +142,6 @@ class QuorumTest {
                 .isInstanceOf(SupervisorException.class);
     }
 
-    @Tag("slow")
     @Test
     void newChildGetsNoStateOfTerminatedNamesake() {
         String name = nameOfFirstNode();

@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -27,6 +28,7 @@ import org.springframework.util.ClassUtils;
  * Children work after a restart by Spring Boot's DevTools. It loads the classes of the application with a new class
  * loader, but keeps those of libraries.
  */
+@Tag("slow")
 class RestartTest {
 
     private static final String APPLICATION = RestartTest.class.getPackageName() + ".reloaded.";

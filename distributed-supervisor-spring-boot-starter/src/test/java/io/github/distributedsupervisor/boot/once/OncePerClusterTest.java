@@ -86,6 +86,7 @@ class OncePerClusterTest {
         assertThat(SESSIONS).endsWith("start on node-" + first, "stop on node-" + first, "start on node-" + second);
     }
 
+    @Tag("slow")
     @Test
     void pausedMethodRunsOnNoNode(SupervisorCluster cluster) {
         awaitRuns(2);

@@ -32,6 +32,7 @@ import reactor.core.publisher.Mono;
 
 /** A run lasts until the returned future, {@code Mono} or {@code Flux} completes. */
 @SupervisorClusterTest(nodes = 1, classes = SeveralReturnTypesTest.Application.class)
+@Tag("slow")
 class SeveralReturnTypesTest {
 
     private static final Duration WORK = Duration.ofMillis(60);
@@ -51,7 +52,6 @@ class SeveralReturnTypesTest {
                 .containsOnlyKeys("jobs.plain", "jobs.future", "jobs.mono", "jobs.flux", "broken");
     }
 
-    @Tag("slow")
     @Test
     void scheduledTasksEndpointShowsRuns(SupervisorCluster cluster) {
         ScheduledTaskHolder tasks = cluster.node(0).applicationContext().getBean(ScheduledTaskHolder.class);
