@@ -70,7 +70,7 @@ final class Simulation {
     final @Nullable MemoryStore store;
     /** How long a call of the store takes at most, at the moment. */
     long storeMillis = 10;
-
+    /** How long it takes at least. */
     long leastStoreMillis = 1;
 
     /** New nodes get these leases in turn, as in a rolling restart that changes the setting. */
