@@ -50,24 +50,36 @@ class StoreFaultsTest {
     /** The member that came and went may have started the same child, with a higher incarnation. */
     @Test
     void overtakenStartGetsNewIncarnation() {
-        simulation.leastStoreMillis = 3_000;
-        simulation.storeMillis = 3_100;
+        slowDownStore(3_000);
         clients.start(NAME, Restart.PERMANENT);
         run(100);
         ChildRecord starting = record(NAME);
 
-        SimulatedNode visitor = simulation.newNode();
-        simulation.grid.join(visitor);
-        run(1_000);
-        simulation.end(visitor, 0);
-        run(3_000);
-        simulation.leastStoreMillis = 1;
-        simulation.storeMillis = 10;
-        run(20_000);
+        visitDuringSave();
 
         assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
         assertThat(record(NAME).incarnation()).isGreaterThan(starting.incarnation());
         assertThat(simulation.referee.starts()).isOne();
+    }
+
+    @Test
+    void overtakenClaimGetsNewIncarnation() {
+        clients.start(NAME, Restart.PERMANENT);
+        run(5_000);
+        ChildRecord lost = record(NAME);
+        slowDownStore(1_350); // a claim waits for the store for at most 1.5 s
+        simulation.end(simulation.nodeOf(lost.host()), 0);
+        for (int i = 0; i < 400 && record(NAME).incarnation() == lost.incarnation(); i++) {
+            run(50);
+        }
+        ChildRecord claimed = record(NAME);
+        assertThat(claimed.phase()).isEqualTo(Phase.STARTING);
+
+        visitDuringSave();
+
+        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(record(NAME).incarnation()).isGreaterThan(claimed.incarnation());
+        assertThat(simulation.referee.starts()).isEqualTo(2);
     }
 
     @Test
@@ -114,6 +126,23 @@ class StoreFaultsTest {
         run(15_000);
 
         assertThat(names).allSatisfy(name -> assertThat(record(name).phase()).isEqualTo(Phase.RUNNING));
+    }
+
+    private void slowDownStore(int millis) {
+        simulation.leastStoreMillis = millis;
+        simulation.storeMillis = millis + 100;
+    }
+
+    /** A node joins and is lost before the slow save ends. Then the store is fast again. */
+    private void visitDuringSave() {
+        SimulatedNode visitor = simulation.newNode();
+        simulation.grid.join(visitor);
+        run(1_000);
+        simulation.end(visitor, 0);
+        run(3_000);
+        simulation.leastStoreMillis = 1;
+        simulation.storeMillis = 10;
+        run(20_000);
     }
 
     private void join(int nodes) {
