@@ -122,7 +122,7 @@ public final class ReconcileLoop {
      * Starts a pass after this time or earlier. The caller must call this again if that pass comes too early. Any
      * thread.
      */
-    public void wakeAfter(long millis) {
+    void wakeAfter(long millis) {
         thread.execute(() -> {
             news = true;
             againAfter(millis);

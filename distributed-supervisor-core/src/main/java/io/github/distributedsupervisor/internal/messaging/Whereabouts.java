@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the node of a child. */
-public interface Whereabouts {
+interface Whereabouts {
 
     /** Whether this node has a mailbox for the child now. */
     boolean isHere(String name);
@@ -22,18 +22,18 @@ public interface Whereabouts {
      */
     record Found(
             boolean exists, @Nullable String node, @Nullable String refusal, String delay) {
-        public static final Found NOTHING = new Found(false, null, null, "");
-        public static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
+        static final Found NOTHING = new Found(false, null, null, "");
+        static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
-        public static Found at(String node) {
+        static Found at(String node) {
             return new Found(true, node, null, "");
         }
 
-        public static Found refused(String why) {
+        static Found refused(String why) {
             return new Found(true, null, why, "");
         }
 
-        public static Found delayed(String why) {
+        static Found delayed(String why) {
             return new Found(true, null, null, why);
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * be read: records of a later version, or anything that someone who can reach the cluster has stored. Therefore always
  * use {@link #read}. It returns a placeholder for an unreadable value, so that the other records can still be read.
  */
-public final class RecordValue implements RegistrySerialization.Numbered {
+final class RecordValue implements RegistrySerialization.Numbered {
 
     private @Nullable ChildRecord content;
 
