@@ -244,14 +244,6 @@
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>
           </configuration>
-          <executions>
-            <execution>
-              <id>attach-javadocs</id>
-              <goals>
-                <goal>jar</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -307,7 +299,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- An unformatted tree does not build; `./mvnw spotless:apply` formats it. -->
+      <!-- ./mvnw spotless:apply formats the sources. The profile "lint" checks them. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -327,15 +319,6 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -361,14 +344,39 @@
       </properties>
     </profile>
     <!--
-      Null checks of the main sources: ./mvnw -Pnullaway clean test-compile
+      Checks the format, null-safety and Javadoc, and builds the Javadoc jars: ./mvnw -Plint -DskipTests clean package
       Error Prone runs inside Maven's JVM; .mvn/jvm.config opens the compiler to it.
     -->
     <profile>
-      <id>nullaway</id>
+      <id>lint</id>
       <build>
         <pluginManagement>
           <plugins>
+            <plugin>
+              <groupId>com.diffplug.spotless</groupId>
+              <artifactId>spotless-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>check-format</id>
+                  <phase>validate</phase>
+                  <goals>
+                    <goal>check</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>attach-javadocs</id>
+                  <goals>
+                    <goal>jar</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("slow")
 @SupervisorClusterTest(nodes = 3, childTypes = CounterChild.class)
 class SupervisorClusterOperationsTest {
 
@@ -46,7 +47,6 @@ class SupervisorClusterOperationsTest {
         assertThat(cluster.supervisor().<Integer>call("counter-0", "count")).isEqualTo(count + 1);
     }
 
-    @Tag("slow")
     @Test
     void startsOldAndAdditionalNodes() {
         startChildren();
@@ -59,7 +59,6 @@ class SupervisorClusterOperationsTest {
         assertThat(cluster.supervisor(3).nodes()).extracting("name").contains("node-1", "node-3");
     }
 
-    @Tag("slow")
     @Test
     void pausedNodeIsReplacedAndComesBack() {
         startChildren();
@@ -72,7 +71,6 @@ class SupervisorClusterOperationsTest {
         cluster.awaitSettled();
     }
 
-    @Tag("slow")
     @Test
     void eachChildRunsOnceAfterPartition() {
         startChildren();

@@ -22,13 +22,13 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Methods and lifecycle beans run once in the cluster, also when nodes die, leave or are cut off. */
+@Tag("slow")
 @SupervisorClusterTest(nodes = 3, classes = OncePerClusterTest.Application.class)
 class OncePerClusterTest {
 
     private static final List<Run> RUNS = new CopyOnWriteArrayList<>();
     private static final List<String> SESSIONS = new CopyOnWriteArrayList<>();
 
-    @Tag("slow")
     @Test
     void runsOnceWhileNodesDieAndLeave(SupervisorCluster cluster) {
         RUNS.clear();
@@ -59,7 +59,6 @@ class OncePerClusterTest {
                 .hasSizeGreaterThanOrEqualTo(times.size() - 1);
     }
 
-    @Tag("slow")
     @Test
     void startsALifecycleElsewhereOnceItHasStopped(SupervisorCluster cluster) {
         int first = cluster.awaitRunning("session").node();
@@ -70,7 +69,6 @@ class OncePerClusterTest {
         assertThat(SESSIONS).endsWith("start on node-" + first, "stop on node-" + first, "start on node-" + second);
     }
 
-    @Tag("slow")
     @Test
     @SupervisorClusterTest(
             nodes = 3,
@@ -86,7 +84,6 @@ class OncePerClusterTest {
         assertThat(SESSIONS).endsWith("start on node-" + first, "stop on node-" + first, "start on node-" + second);
     }
 
-    @Tag("slow")
     @Test
     void pausedMethodRunsOnNoNode(SupervisorCluster cluster) {
         awaitRuns(2);

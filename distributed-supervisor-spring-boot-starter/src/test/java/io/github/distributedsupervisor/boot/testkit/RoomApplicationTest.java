@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.test.RunningChild;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 // testing:spring
@@ -27,6 +28,7 @@ class RoomApplicationTest {
     }
     // testing:end
 
+    @Tag("slow")
     @Test
     void aRoomMovesWhenItsApplicationStops(SupervisorCluster cluster) {
         cluster.supervisor(0).startChild(ChildSpec.of("room").name("room-1"));
