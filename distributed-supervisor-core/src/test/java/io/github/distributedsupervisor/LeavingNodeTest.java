@@ -19,7 +19,11 @@ class LeavingNodeTest {
 
     private final MemoryStore store = new MemoryStore();
     private final TestCluster cluster = TestCluster.of(
-            3, builder -> builder.store(store).childType(StubbornChild.class).childType(JobChild.class));
+            3,
+            builder -> builder.store(store)
+                    .childType(StubbornChild.class)
+                    .childType(JobChild.class)
+                    .childType(SlowStopChild.class));
     private final TestCluster.Node leaving = cluster.nodes.get(2);
 
     @AfterEach
@@ -50,6 +54,40 @@ class LeavingNodeTest {
         start.join();
         assertThat(hostOf(name)).isNotEqualTo(leaving.id());
         assertThat(CounterChild.EVER_TWO).doesNotContain(name);
+    }
+
+    @Test
+    void childrenRunUntilEarlierOnesHaveMoved() {
+        String node = cluster.first().nodes().get(2).name();
+        for (int i = 0; i < 100; i++) {
+            cluster.first()
+                    .startChild(ChildSpec.of(SlowStopChild.class)
+                            .name("stops-" + i)
+                            .preferredNode(node)
+                            .shutdown(Shutdown.infinity()));
+        }
+
+        CompletableFuture<Boolean> drained = CompletableFuture.supplyAsync(
+                () -> leaving.supervisor().drain(Duration.ofHours(1)), task -> new Thread(task).start());
+        try {
+            await().during(Duration.ofMillis(300)).until(() -> SlowStopChild.STOPS.get() == 32);
+        } finally {
+            SlowStopChild.GATE.countDown();
+        }
+
+        await().until(() -> drained.getNow(false));
+    }
+
+    @SupervisedChild("slow-stop")
+    static class SlowStopChild implements Child {
+        static final AtomicInteger STOPS = new AtomicInteger();
+        static final CountDownLatch GATE = new CountDownLatch(1);
+
+        @Override
+        public void onStop(StopReason reason) throws Exception {
+            STOPS.incrementAndGet();
+            GATE.await();
+        }
     }
 
     /** Starts a child on the leaving node and blocks it. */

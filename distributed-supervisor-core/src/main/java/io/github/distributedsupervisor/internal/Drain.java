@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the work of this node to the others. First it gives up its partitions, and each child moves with the partition
- * of its name. Then the remaining children move to any node that can run them. Children that no node can take are
- * stopped, and their states stay in their records.
+ * Moves the work of this node to the others. First it gives up its partitions. Then its children move, by default each
+ * to the new owner of the partition of its name. Children that no node can take are stopped, and their states stay
+ * in their records.
  */
 public final class Drain {
 
@@ -93,6 +93,7 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> handOffChildren(long deadline) {
+        host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 10); // slow children need the rest
         return announce(NodeState.EVICTING)
                 .thenComposeAsync(known -> awaitChildrenGone(deadline), thread)
                 .thenApplyAsync(

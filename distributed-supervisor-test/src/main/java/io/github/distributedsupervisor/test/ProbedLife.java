@@ -108,7 +108,7 @@ final class ProbedLife implements Records, InstanceMaker {
                 () -> true);
         this.host = new Host(new ChildHost.Parts(
                 this,
-                (node, request) -> {},
+                (node, request) -> CompletableFuture.completedFuture(null),
                 (claimed, mailbox) -> new ChildProcess(name(), claimed.incarnation(), mailbox, services, this),
                 new EventDispatcher(List.of(), Thread::new),
                 time,

@@ -240,7 +240,7 @@ public final class ActionRunner {
     private void release(Action.RequestRelease request, Consumer<NodeReply> done) {
         ChildRecord record = request.record();
         if (request.host().equals(context.directory().self())) {
-            host.stops.release(record.name(), record.incarnation(), request.target(), leaving(), done);
+            releaseHere(record.name(), record.incarnation(), request.target(), done);
         } else {
             context.peers()
                     .ask(
@@ -248,6 +248,17 @@ public final class ActionRunner {
                             NodeRequest.release(record.name(), record.incarnation(), request.target()),
                             done);
         }
+    }
+
+    /** Hands off a child of this node for its coordinator, when it is its turn. */
+    void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
+        host.stops.queue.add(name, replyTo, answer -> {
+            if (guard.holds()) {
+                host.stops.release(name, incarnation, target, leaving(), answer);
+            } else {
+                answer.accept(NodeReply.RETRY); // without a lease, the state could not be written
+            }
+        });
     }
 
     private void moveEnded(String name, Action.@Nullable RequestRelease next) {

@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.transport.Announcement;
@@ -151,9 +150,7 @@ public record RequestHandler(
                         whenConfirmed(replyTo));
             case RUN -> coordinator.beginHere(name, request.number(), replyTo);
             case STOP -> host.stops.terminate(name, request.id(), request.number(), replyTo);
-            case RELEASE ->
-                host.stops.release(
-                        name, request.number(), request.node(), directory.state() != NodeState.READY, replyTo);
+            case RELEASE -> runner.releaseHere(name, request.number(), request.node(), replyTo);
             case CLAIM -> claims.claimIfFree(name, request.number(), request.reason(), replyTo);
             case WAKE -> coordinator.wake(name, request.spec(), replyTo);
             case RELEASE_FROM_QUARANTINE ->

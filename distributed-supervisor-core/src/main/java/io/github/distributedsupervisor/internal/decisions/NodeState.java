@@ -6,7 +6,7 @@ public enum NodeState {
     ABSENT,
     /** The node accepts children and coordinates. */
     READY,
-    /** The node is shutting down. Its children move when their partitions move. */
+    /** The node is shutting down and gives up its partitions. Its children still run on it. */
     DRAINING,
     /**
      * The node is shutting down and no longer waits for partitions. Its children move to any node that can run them.

@@ -227,7 +227,7 @@ public final class Reconciler {
             boolean leaves = view.stateOf(host) == NodeState.EVICTING && placer.anyReady();
             return leaves ? new Action.RequestRelease(record, host, null) : null;
         }
-        if (better.equals(host) || !mayMove(input, record, host, better, moves)) {
+        if (better.equals(host) || !mayMove(input, record, host, moves)) {
             return null;
         }
         placer.moved(host, better);
@@ -250,15 +250,14 @@ public final class Reconciler {
         return input.now() - record.history().movedAt() >= input.limits().minResidencyMillis();
     }
 
-    private static boolean mayMove(ReconcileInput input, ChildRecord record, String host, String better, int moves) {
+    private static boolean mayMove(ReconcileInput input, ChildRecord record, String host, int moves) {
         ClusterView view = input.view();
         if (input.limits().oneMoveAtATime() && moves > 0) {
             return false;
         }
         return switch (view.stateOf(host)) {
             case READY -> mayMoveForBalance(input, record, moves);
-            // the child waits until its partition has moved, and follows it, so that it moves only once
-            case DRAINING -> better.equals(view.ownerOf().apply(record.name()));
+            case DRAINING -> false; // a move takes much longer while Hazelcast migrates the partitions
             case EVICTING, RESTING -> true;
             case ABSENT, HANGING -> false;
         };

@@ -38,7 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,12 +81,12 @@ public class ChildHost implements ProcessOwner {
 
     /**
      * The dependencies of the host.
-     * @param peers sends a request to another node, without waiting for the answer
+     * @param peers sends a request to another node
      * @param processes creates the process for a record, without starting it
      */
     public record Parts(
             Records records,
-            BiConsumer<String, NodeRequest> peers,
+            BiFunction<String, NodeRequest, CompletableFuture<?>> peers,
             BiFunction<ChildRecord, Mailbox, RunningChild> processes,
             EventDispatcher events,
             ControlThread threads,

@@ -16,8 +16,9 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** Stops children that leave this node: for good, for a hand-off to another node, or to sleep. Control thread only. */
 public final class ChildStops {
 
+    public final HandOffQueue queue;
+
     private final Records records;
     private final ChildHost host;
-    private final BiConsumer<String, NodeRequest> peers;
+    private final BiFunction<String, NodeRequest, CompletableFuture<?>> peers;
     private final ControlThread threads;
     private final Time time;
     private final Duration handoffTimeout;
@@ -41,6 +44,7 @@ public final class ChildStops {
         this.time = parts.time();
         this.handoffTimeout = parts.limits().handoffTimeout();
         this.afterRun = Shutdown.timeout(parts.limits().drainTimeout());
+        this.queue = new HandOffQueue(threads);
     }
 
     /**
@@ -310,9 +314,13 @@ public final class ChildStops {
                 () -> {
                     host.forget(child, target);
                     replyTo.accept(NodeReply.ok(child.record.incarnation()));
-                    if (target != null) {
-                        peers.accept(
-                                target, NodeRequest.claim(child.name, child.record.incarnation(), StartReason.HANDOFF));
+                    if (target == null) {
+                        queue.ended(child.name);
+                    } else {
+                        NodeRequest claim =
+                                NodeRequest.claim(child.name, child.record.incarnation(), StartReason.HANDOFF);
+                        peers.apply(target, claim)
+                                .whenCompleteAsync((reply, failure) -> queue.ended(child.name), Runnable::run);
                     }
                 },
                 () -> replyTo.accept(NodeReply.RETRY)); // without a reply, the coordinator would never move it again

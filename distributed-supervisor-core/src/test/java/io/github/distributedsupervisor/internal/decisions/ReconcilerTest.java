@@ -390,19 +390,22 @@ class ReconcilerTest {
     }
 
     @Test
-    void drainedChildWaitsForItsPartition() {
+    void drainedChildWaitsForAllPartitions() {
         states.put("b", NodeState.DRAINING);
         owner = "b";
         coordinated.add(record(Phase.RUNNING, "b", 5));
         assertThat(decide()).isEmpty();
 
         owner = "a";
+        assertThat(decide()).isEmpty();
+
+        states.put("b", NodeState.EVICTING);
         assertThat(decide()).hasSize(1).first().isInstanceOf(Action.RequestRelease.class);
     }
 
     @Test
-    void drainMovesAllChildrenAtOnce() {
-        states.put("b", NodeState.DRAINING);
+    void drainRequestsAllChildrenAtOnce() {
+        states.put("b", NodeState.EVICTING);
         stableMillis = 0;
         for (int i = 0; i < 5; i++) {
             coordinated.add(named("room-" + i, Phase.RUNNING, "b"));
@@ -414,7 +417,7 @@ class ReconcilerTest {
     @ParameterizedTest
     @EnumSource(
             value = NodeState.class,
-            names = {"READY", "DRAINING", "EVICTING"})
+            names = {"READY", "EVICTING"})
     void newNodeGetsFirstChildAlone(NodeState from) {
         alone = true;
         states.put("b", from);
