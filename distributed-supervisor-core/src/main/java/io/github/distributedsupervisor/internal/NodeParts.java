@@ -44,6 +44,7 @@ public class NodeParts {
 
     public final StoreRestore storeRestore;
     public final ReconcileLoop loop;
+    public final LostNodes lost;
     public final LeaseKeeper keeper;
     public final Drain drain;
     public final SplitMerge merge;
@@ -76,7 +77,7 @@ public class NodeParts {
         Coordinator coordinator = new Coordinator(context, types, records, storeRestore, host, claims, taken);
         ChildDifferences differences = new ChildDifferences(host, directory);
         this.auditor = new Auditor(context.peers(), differences, threads.audits());
-        LostNodes lost = new LostNodes(time, guard);
+        this.lost = new LostNodes(time, guard);
         PoisonRecords poisonRecords = new PoisonRecords(context.registry(), host.events, lost::nameOf, time);
         OpenRequests open = new OpenRequests(threads);
         ActionRunner runner =

@@ -99,7 +99,7 @@ final class NodeRuntime {
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                hazelcastEvents = new HazelcastEvents(context, node.loop::wake);
+                hazelcastEvents = new HazelcastEvents(context, node.lost, node.loop::wake);
             }
             boolean takesChildren = takesChildren();
             if (!takesChildren) {

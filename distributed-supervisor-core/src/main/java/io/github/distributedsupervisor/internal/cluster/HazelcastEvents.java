@@ -9,6 +9,7 @@ import com.hazelcast.partition.MigrationState;
 import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
+import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.PartitionRepair;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Listens to events of Hazelcast. They only start the next comparison of records and members earlier. When a member has
- * left, this class also shortens the repair of the partitions and frees memory. It logs an error when records are lost.
+ * left, this class also notes the time, shortens the repair of the partitions and frees memory. It logs an error when
+ * records are lost.
  */
 public final class HazelcastEvents implements MembershipListener, MigrationListener, PartitionLostListener {
 
@@ -31,6 +33,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     private final NodeContext context;
     private final HazelcastInstance hazelcast;
+    private final LostNodes lost;
     private final Runnable wake;
     private final PartitionRepair repair;
     private final AtomicInteger lostPartitions = new AtomicInteger();
@@ -38,9 +41,10 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     private final UUID migration;
     private final UUID loss;
 
-    public HazelcastEvents(NodeContext context, Runnable wake) {
+    public HazelcastEvents(NodeContext context, LostNodes lost, Runnable wake) {
         this.context = context;
         this.hazelcast = context.hazelcast();
+        this.lost = lost;
         this.wake = wake;
         this.repair = new PartitionRepair(hazelcast);
         this.membership = hazelcast.getCluster().addMembershipListener(this);
@@ -66,6 +70,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     @Override
     public void memberRemoved(MembershipEvent event) {
+        lost.removed(NodeIds.textOf(event.getMember().getUuid()));
         wake.run();
         context.registry().memberLeft();
         repair.forget(event.getMember().getUuid());

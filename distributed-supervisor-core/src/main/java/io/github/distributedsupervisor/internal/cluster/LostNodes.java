@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** The nodes that are no longer members, and when they died. Only {@link #nameOf} can be called on any thread. */
+/** The nodes that are no longer members, and when they died. Only on the reconcile thread, unless a method says otherwise. */
 public final class LostNodes {
 
     private static final int MANY = 1_000;
@@ -19,8 +19,8 @@ public final class LostNodes {
 
     private final Time time;
     private final QuorumGuard guard;
-    private final Map<String, Loss> losses = new HashMap<>();
-    private final Map<String, Long> notReadySince = new HashMap<>();
+    private final Map<String, Loss> losses = new ConcurrentHashMap<>();
+    private final Map<String, Long> notReadySince = new ConcurrentHashMap<>();
     private final Map<String, Long> diedWithSuspects = new HashMap<>();
     private final ConcurrentMap<String, String> names = new ConcurrentHashMap<>();
     private Set<String> members = Set.of();
@@ -36,11 +36,19 @@ public final class LostNodes {
         this.guard = guard;
     }
 
+    /**
+     * Notes the time at which Hazelcast has removed a member. The next pass may see the loss seconds later, because its
+     * read waits for the partitions of that member. Any thread.
+     */
+    public void removed(String member) {
+        losses.computeIfAbsent(member, this::lossOf);
+    }
+
     /** Finds out which members are missing since the last call. Called at each pass of the reconcile loop. */
     public void see(ClusterView view, List<SupervisorNode> nodes) {
         for (String member : members) {
             if (!view.alive(member)) {
-                losses.computeIfAbsent(member, this::lossOf);
+                removed(member);
             }
         }
         members = view.members();
@@ -96,7 +104,7 @@ public final class LostNodes {
         return diedWithSuspects.size();
     }
 
-    /** The readable name of a node; its id when the name is not known. */
+    /** The readable name of a node; its id when the name is not known. Any thread. */
     public String nameOf(String id) {
         return names.getOrDefault(id, id);
     }

@@ -156,6 +156,7 @@ final class SimulatedHazelcast {
     void membersChanged(Set<String> now, long version) {
         if (version > membersVersion && now.contains(node.id())) {
             simulation.trace(node.id(), "sees", now);
+            ids.stream().filter(id -> !now.contains(id)).forEach(node::onRemoved);
             setMembers(now, version);
             node.onEvent();
         }

@@ -448,9 +448,19 @@ final class SimulatedNode {
 
     /** Called when members or partition owners have changed. */
     void onEvent() {
-        if (running && !foreign && !simulation.eventsSuppressed) {
+        if (getsEvents()) {
             parts.loop.wake();
         }
+    }
+
+    void onRemoved(String member) {
+        if (getsEvents()) {
+            parts.lost.removed(member);
+        }
+    }
+
+    private boolean getsEvents() {
+        return running && !foreign && !simulation.eventsSuppressed;
     }
 
     // ---- merge

@@ -17,6 +17,7 @@ final class SimulatedThreads implements Threads {
     private final SimulatedThread timer;
     private final SimulatedThread others;
     private int reads;
+    private long readMillis;
 
     SimulatedThreads(SimulatedNode node, Simulation simulation) {
         this.node = node;
@@ -29,6 +30,10 @@ final class SimulatedThreads implements Threads {
     /** How often the passes of this process have read records. */
     int reads() {
         return reads;
+    }
+
+    void slowDownReads(long millis) {
+        readMillis = millis;
     }
 
     /** Continues after a pause of the process. */
@@ -63,7 +68,7 @@ final class SimulatedThreads implements Threads {
     public Executor readers() {
         return query -> {
             reads++;
-            node.after(simulation.network.hop(), query);
+            node.after(readMillis + simulation.network.hop(), query);
         };
     }
 
