@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** All nodes of an application can stop at the same time, quickly and with few warnings. */
+@Tag("slow")
 class AllNodesLeaveTest {
 
     /** A node that waits for another one that has already left needs longer. */

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Children keep their names and states when somebody clears the map of the records. */
+@Tag("slow")
 class ClearedRecordsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);

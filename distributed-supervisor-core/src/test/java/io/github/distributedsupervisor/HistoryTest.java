@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a node crashed, the history shows the failover, and its children run where the forecast said. */
+@Tag("slow")
 class HistoryTest {
 
     private static final int CHILDREN = 400;

@@ -18,10 +18,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Texts of children cannot forge log lines, and arguments do not appear in the log or in exceptions. */
+@Tag("slow")
 class LoggedFailuresTest {
 
     private static final String FORGED = "oops\n2026-01-01 ERROR all is lost\r\u001b[2J\u202e";

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -28,6 +29,7 @@ import org.springframework.web.client.RestClient;
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = "distributed-supervisor.node-name=node-of-the-test")
+@Tag("slow")
 class TickerWallApplicationTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

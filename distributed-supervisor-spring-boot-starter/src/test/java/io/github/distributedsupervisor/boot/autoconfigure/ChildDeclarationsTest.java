@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanRegistrar;
 import org.springframework.beans.factory.BeanRegistry;
@@ -22,6 +23,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Children that beans or properties declare are started, and mistakes in them are explained. */
+@Tag("slow")
 class ChildDeclarationsTest {
 
     private final ApplicationContextRunner runner = SupervisorRunner.create().withUserConfiguration(Application.class);

@@ -32,6 +32,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.mock.env.MockEnvironment;
 
 /** Several supervisors in one application. */
+@Tag("slow")
 class FurtherSupervisorsTest {
 
     private final ApplicationContextRunner runner = SupervisorRunner.create()
@@ -60,7 +61,6 @@ class FurtherSupervisorsTest {
         });
     }
 
-    @Tag("slow")
     @Test
     void leavingNodeLosesNoChildren() {
         runner.run(one -> {

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class H2ChildStoreTest extends ChildStoreContract {
 
     @TempDir

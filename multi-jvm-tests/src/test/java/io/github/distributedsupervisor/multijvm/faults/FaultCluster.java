@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class FaultCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CALM = Duration.ofSeconds(4);
+    private static final Path CLASSES = ROOT.resolve("classes.jsa");
+
+    private static boolean archived;
 
     private final Scenario scenario;
     private final Path directory;
@@ -42,7 +46,7 @@ final class FaultCluster implements AutoCloseable {
     private final Map<NodeProcess, Long> pausedAt = new LinkedHashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
     private long slowestHeal;
-    private String classPath = System.getProperty("java.class.path");
+    private String classPath = classPathOfTheBuild();
 
     private FaultCluster(Scenario scenario) throws IOException {
         this.scenario = scenario;
@@ -74,10 +78,14 @@ final class FaultCluster implements AutoCloseable {
         return Files.createDirectories(directory);
     }
 
-    /** Starts all nodes at once and waits until they are one cluster. */
+    /**
+     * Starts all nodes at once and waits until they are one cluster. They load their classes from an archive, which
+     * halves the processor time of their start.
+     */
     void launchAll() throws Exception {
+        archiveClasses();
         for (int i = 0; i < nodes.length; i++) {
-            launch(i);
+            launch(i, "-XX:SharedArchiveFile=" + CLASSES);
         }
         for (NodeProcess node : nodes) {
             node.awaitReady();
@@ -85,22 +93,43 @@ final class FaultCluster implements AutoCloseable {
         awaitStatus(0, status -> status.get("nodes") == nodes.length);
     }
 
+    private static synchronized void archiveClasses() throws Exception {
+        if (!archived) {
+            Files.deleteIfExists(CLASSES);
+            try (FaultCluster cluster =
+                    new FaultCluster(Scenario.named("classes").nodes(1))) {
+                cluster.launch(0, "-XX:ArchiveClassesAtExit=" + CLASSES);
+                cluster.node(0).awaitReady();
+                cluster.stop(0);
+            }
+            archived = true;
+        }
+    }
+
+    /** Directories come last, because the JVM archives no classes that follow a directory. */
+    private static String classPathOfTheBuild() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .sorted(Comparator.comparing(each -> new File(each).isDirectory()))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     /** Nodes that are launched from now on use this Hazelcast instead of the one of the build. */
     void useHazelcast(Path jar) {
-        classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        classPath = Stream.of(classPathOfTheBuild().split(File.pathSeparator))
                 .map(each -> each.matches(".*hazelcast-[0-9.]+\\.jar") ? jar.toString() : each)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     void useHazelcastOfTheBuild() {
-        classPath = System.getProperty("java.class.path");
+        classPath = classPathOfTheBuild();
     }
 
     /** Starts a node without waiting for it. */
-    void launch(int index) throws IOException {
+    void launch(int index, String... jvmOptions) throws IOException {
         FaultNetwork network = scenario.network;
         List<String> command = new ArrayList<>(network == null ? List.of() : network.commandPrefix(index));
         command.add(NodeProcess.JAVA);
+        command.addAll(List.of(jvmOptions));
         command.addAll(List.of(
                 "-Xms32m",
                 "-Xmx" + scenario.heap,
