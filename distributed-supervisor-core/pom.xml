@@ -15,6 +15,11 @@
   <name>distributed-supervisor-core</name>
   <description>The supervisor itself, on Hazelcast and without Spring</description>
 
+  <properties>
+    <!-- More JVM options, for the tests of this module only. -->
+    <core.argLine/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.hazelcast</groupId>
@@ -67,6 +72,13 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>${argLine} ${core.argLine}</argLine>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
