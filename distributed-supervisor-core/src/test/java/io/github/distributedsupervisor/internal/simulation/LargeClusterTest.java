@@ -49,7 +49,7 @@ class LargeClusterTest {
         double withoutLease = requestsPerSecond(10_000);
         assertThat(nodes).allMatch(SimulatedNode::leaseIsOver);
         simulation.network.heal();
-        run(LEASE);
+        simulation.runFor(LEASE);
 
         System.out.printf(
                 Locale.ROOT,
@@ -79,7 +79,7 @@ class LargeClusterTest {
         List<SimulatedNode> larger = nodes.subList(smaller.size(), LARGE);
 
         smaller.forEach(from -> larger.forEach(to -> simulation.network.cut(from, to)));
-        run(LEASE + 100);
+        simulation.runFor(LEASE + 100);
 
         assertThat(smaller).allMatch(SimulatedNode::leaseIsOver);
     }
@@ -94,7 +94,7 @@ class LargeClusterTest {
                 bulletins.add(request);
             }
         });
-        run(LEASE);
+        simulation.runFor(LEASE);
         SimulatedNode node = nodes.get(2);
         List<NodeReply.Status> answers = new ArrayList<>();
 
@@ -109,7 +109,7 @@ class LargeClusterTest {
     void relayedMessagesOmitNodesThatLeft() {
         start(LARGE);
         nodes.get(1).guard().left("earlier", nodes.get(1).directory().epochMillis());
-        run(3 * LEASE);
+        simulation.runFor(3 * LEASE);
 
         NodeRequest request = requestToRelay();
         NodeReply answer = answerOfRelay(request, () -> {});
@@ -134,7 +134,7 @@ class LargeClusterTest {
     private NodeRequest requestToRelay() {
         List<NodeRequest> sent = new ArrayList<>();
         nodes.get(1).transport().watch(sent::add);
-        run(LEASE);
+        simulation.runFor(LEASE);
         simulation.network.cut(nodes.get(1), nodes.get(0));
         return sent.stream()
                 .filter(request -> request.kind() == NodeRequest.Kind.RELAY_LEASE)
@@ -151,11 +151,11 @@ class LargeClusterTest {
         relay.transport().watch(each -> sent.add(each.kind()));
         relay.transport().asked(request, answers::add);
         while (!sent.contains(NodeRequest.Kind.BULLETIN)) {
-            run(1);
+            simulation.runFor(1);
         }
-        run(10);
+        simulation.runFor(10);
         meanwhile.run();
-        run(100);
+        simulation.runFor(100);
         assertThat(answers).extracting(NodeReply::status).containsExactly(NodeReply.Status.OK);
         return answers.get(0);
     }
@@ -164,7 +164,7 @@ class LargeClusterTest {
     void relayedLeaseDelaysTakeover() {
         start(LARGE);
         SimulatedNode lost = nodes.get(1);
-        run(3 * LEASE);
+        simulation.runFor(3 * LEASE);
 
         Set<String> rest = new HashSet<>(lost.directory().members());
         rest.remove(lost.id());
@@ -180,7 +180,7 @@ class LargeClusterTest {
         rest.remove(lost.id());
 
         nodes.subList(LARGE / 2 - 1, LARGE).forEach(node -> node.guard().giveUp(rest));
-        run(LEASE + 100);
+        simulation.runFor(LEASE + 100);
 
         assertThat(nodes).filteredOn(SimulatedNode::leaseIsOver).containsExactly(lost);
     }
@@ -202,9 +202,9 @@ class LargeClusterTest {
 
         simulation.network.cut(changing, deaf);
         changing.directory().become(NodeState.RESTING);
-        run(10);
+        simulation.runFor(10);
         simulation.network.heal();
-        run(Simulation.SWEEP);
+        simulation.runFor(Simulation.SWEEP);
 
         assertThat(deaf.directory().view().stateOf(changing.id())).isEqualTo(NodeState.RESTING);
     }
@@ -214,11 +214,11 @@ class LargeClusterTest {
         start(LARGE);
         SimulatedNode node = nodes.get(1);
         simulation.network.cut(node, nodes.get(0));
-        run(LEASE);
+        simulation.runFor(LEASE);
         List<NodeRequest.Kind> sent = new ArrayList<>();
         node.transport().watch(request -> sent.add(request.kind()));
 
-        run(Simulation.SWEEP);
+        simulation.runFor(Simulation.SWEEP);
 
         assertThat(sent).filteredOn(NodeRequest.Kind.ANNOUNCE::equals).hasSizeGreaterThanOrEqualTo(LARGE - 1);
     }
@@ -229,7 +229,7 @@ class LargeClusterTest {
         SimulatedNode changing = nodes.get(1);
 
         changing.directory().countsChildrenBy(() -> 7);
-        run(Simulation.SWEEP + 100);
+        simulation.runFor(Simulation.SWEEP + 100);
 
         assertThat(nodes.get(2).directory().view().facts().get(changing.id()).children())
                 .isEqualTo(7);
@@ -242,18 +242,18 @@ class LargeClusterTest {
 
         nodes.forEach(other -> simulation.network.cut(node, other));
         while (!node.leaseIsOver()) {
-            run(1);
+            simulation.runFor(1);
         }
-        run(20);
+        simulation.runFor(20);
         simulation.network.heal();
-        run(100);
+        simulation.runFor(100);
 
         assertThat(node.leaseIsOver()).isFalse();
     }
 
     private void assertThatLeasesHold(List<SimulatedNode> holders) {
         for (long i = 0; i < 3 * LEASE; i++) {
-            run(1);
+            simulation.runFor(1);
             assertThat(holders).noneMatch(SimulatedNode::leaseIsOver);
         }
     }
@@ -262,17 +262,13 @@ class LargeClusterTest {
     private void start(int size) {
         simulation.leases = List.of(Simulation.LEASE);
         nodes = LeaseRequestTest.startNodes(simulation, size);
-        run(8_000);
-    }
-
-    private void run(long millis) {
-        simulation.runUntil(simulation.now() + millis);
+        simulation.runFor(8_000);
     }
 
     /** The mean of all nodes. */
     private double requestsPerSecond(long millis) {
         long before = requests();
-        run(millis);
+        simulation.runFor(millis);
         return (requests() - before) * 1_000.0 / millis / nodes.size();
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,11 @@ final class SimulatedGrid {
                 && owner.awake()
                 && simulation.network.connects(asker, owner);
         return answers ? owner : null;
+    }
+
+    /** The record of a child in a cluster that is not split. */
+    ChildRecord record(String name) {
+        return only().owner(Simulation.partitionOf(name)).store().read(name);
     }
 
     void backUp(String name, SimulatedNode owner) {

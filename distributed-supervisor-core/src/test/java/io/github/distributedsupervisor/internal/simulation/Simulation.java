@@ -260,6 +260,10 @@ final class Simulation {
         return now;
     }
 
+    void runFor(long millis) {
+        runUntil(now() + millis);
+    }
+
     long elapsed() {
         return now - START;
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import java.util.List;
 import java.util.Set;
@@ -24,29 +23,16 @@ class SlowReadTest {
         for (int i = 0; i < 3; i++) {
             simulation.grid.join(simulation.newNode());
         }
-        run(5_000);
+        simulation.runFor(5_000);
         new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
-        run(PoisonSuspicion.WELL_MILLIS - 200);
+        simulation.runFor(PoisonSuspicion.WELL_MILLIS - 200);
 
         simulation.grid.only().members().forEach(node -> node.threads().slowDownReads(1_000));
-        simulation.end(simulation.nodeOf(record().host()), 0);
-        run(10_000);
+        simulation.end(simulation.nodeOf(simulation.grid.record(NAME).host()), 0);
+        simulation.runFor(10_000);
 
-        assertThat(record().history().lastFailures())
+        assertThat(simulation.grid.record(NAME).history().lastFailures())
                 .extracting(ChildFailure::type)
                 .containsExactly("node lost");
-    }
-
-    private ChildRecord record() {
-        return simulation
-                .grid
-                .only()
-                .owner(Simulation.partitionOf(NAME))
-                .store()
-                .read(NAME);
-    }
-
-    private void run(long millis) {
-        simulation.runUntil(simulation.now() + millis);
     }
 }

@@ -36,14 +36,14 @@ class StoreFaultsTest {
     void childRemovedDuringItsSaveNeverBegins() {
         simulation.storeMillis = 9_000;
         clients.start(NAME, Restart.PERMANENT);
-        run(100);
-        ChildRecord starting = record(NAME);
+        simulation.runFor(100);
+        ChildRecord starting = simulation.grid.record(NAME);
         assertThat(starting.phase()).isEqualTo(Phase.STARTING);
 
         anyNode().registry().compareAndSet(starting, starting.stopping(starting.changedAt()));
-        run(10_000);
+        simulation.runFor(10_000);
 
-        assertThat(record(NAME).phase()).isEqualTo(Phase.REMOVED);
+        assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.REMOVED);
         assertThat(simulation.referee.starts()).isZero();
     }
 
@@ -52,56 +52,56 @@ class StoreFaultsTest {
     void overtakenStartGetsNewIncarnation() {
         slowDownStore(3_000);
         clients.start(NAME, Restart.PERMANENT);
-        run(100);
-        ChildRecord starting = record(NAME);
+        simulation.runFor(100);
+        ChildRecord starting = simulation.grid.record(NAME);
 
         visitDuringSave();
 
-        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
-        assertThat(record(NAME).incarnation()).isGreaterThan(starting.incarnation());
+        assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(simulation.grid.record(NAME).incarnation()).isGreaterThan(starting.incarnation());
         assertThat(simulation.referee.starts()).isOne();
     }
 
     @Test
     void overtakenClaimGetsNewIncarnation() {
         clients.start(NAME, Restart.PERMANENT);
-        run(5_000);
-        ChildRecord lost = record(NAME);
+        simulation.runFor(5_000);
+        ChildRecord lost = simulation.grid.record(NAME);
         slowDownStore(1_350); // a claim waits for the store for at most 1.5 s
         simulation.end(simulation.nodeOf(lost.host()), 0);
-        for (int i = 0; i < 400 && record(NAME).incarnation() == lost.incarnation(); i++) {
-            run(50);
+        for (int i = 0; i < 400 && simulation.grid.record(NAME).incarnation() == lost.incarnation(); i++) {
+            simulation.runFor(50);
         }
-        ChildRecord claimed = record(NAME);
+        ChildRecord claimed = simulation.grid.record(NAME);
         assertThat(claimed.phase()).isEqualTo(Phase.STARTING);
 
         visitDuringSave();
 
-        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
-        assertThat(record(NAME).incarnation()).isGreaterThan(claimed.incarnation());
+        assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(simulation.grid.record(NAME).incarnation()).isGreaterThan(claimed.incarnation());
         assertThat(simulation.referee.starts()).isEqualTo(2);
     }
 
     @Test
     void storedChildReplacesOutdatedTombstone() {
         clients.start(NAME, Restart.PERMANENT);
-        run(1_000);
-        anyNode().transport().asked(NodeRequest.terminate(NAME, record(NAME), 0), reply -> {});
-        run(1_000);
-        ChildRecord tombstone = record(NAME);
+        simulation.runFor(1_000);
+        anyNode().transport().asked(NodeRequest.terminate(NAME, simulation.grid.record(NAME), 0), reply -> {});
+        simulation.runFor(1_000);
+        ChildRecord tombstone = simulation.grid.record(NAME);
         assertThat(tombstone.live()).isFalse();
         clients.start(NAME, Restart.PERMANENT);
-        run(1_000);
-        ChildRecord later = record(NAME);
+        simulation.runFor(1_000);
+        ChildRecord later = simulation.grid.record(NAME);
 
         SimulatedNode host = simulation.nodeOf(later.host());
         host.registry().compareAndSet(later, tombstone); // like a backup that has missed the second start
-        run(20);
+        simulation.runFor(20);
         simulation.end(host, 0);
-        run(15_000);
+        simulation.runFor(15_000);
 
-        assertThat(record(NAME).phase()).isEqualTo(Phase.RUNNING);
-        assertThat(record(NAME).startId()).isEqualTo(later.startId());
+        assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.RUNNING);
+        assertThat(simulation.grid.record(NAME).startId()).isEqualTo(later.startId());
     }
 
     @Test
@@ -113,19 +113,21 @@ class StoreFaultsTest {
             simulation.network.cut(survivor, other);
         }
         simulation.grid.checkAfter(0); // so the survivor checks the store while it still has its lease
-        run(8_000);
+        simulation.runFor(8_000);
         List<String> names = simulation.names.subList(0, Simulation.PARTITIONS);
         names.forEach(name -> clients.start(name, Restart.PERMANENT));
-        run(8_000);
+        simulation.runFor(8_000);
         assertThat(simulation.store.names()).containsAll(names);
 
         majority.forEach(node -> simulation.end(node, 0));
         simulation.network.heal();
-        run(8_000);
+        simulation.runFor(8_000);
         join(2);
-        run(15_000);
+        simulation.runFor(15_000);
 
-        assertThat(names).allSatisfy(name -> assertThat(record(name).phase()).isEqualTo(Phase.RUNNING));
+        assertThat(names)
+                .allSatisfy(
+                        name -> assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.RUNNING));
     }
 
     private void slowDownStore(int millis) {
@@ -137,35 +139,22 @@ class StoreFaultsTest {
     private void visitDuringSave() {
         SimulatedNode visitor = simulation.newNode();
         simulation.grid.join(visitor);
-        run(1_000);
+        simulation.runFor(1_000);
         simulation.end(visitor, 0);
-        run(3_000);
+        simulation.runFor(3_000);
         simulation.leastStoreMillis = 1;
         simulation.storeMillis = 10;
-        run(20_000);
+        simulation.runFor(20_000);
     }
 
     private void join(int nodes) {
         for (int i = 0; i < nodes; i++) {
             simulation.grid.join(simulation.newNode());
         }
-        run(5_000);
+        simulation.runFor(5_000);
     }
 
     private SimulatedNode anyNode() {
         return simulation.grid.only().members().get(0);
-    }
-
-    private ChildRecord record(String name) {
-        return simulation
-                .grid
-                .only()
-                .owner(Simulation.partitionOf(name))
-                .store()
-                .read(name);
-    }
-
-    private void run(long millis) {
-        simulation.runUntil(simulation.now() + millis);
     }
 }
