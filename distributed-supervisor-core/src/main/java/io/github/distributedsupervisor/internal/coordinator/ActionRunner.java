@@ -223,7 +223,9 @@ public final class ActionRunner {
 
     private void requestRelease(Action.RequestRelease request) {
         ChildRecord record = request.record();
-        if (!moving.add(record.name())) {
+        // The coordinator may have changed since the record was read. Only the new one knows how many may move to it.
+        if (!context.directory().self().equals(context.directory().coordinatorOf(record.name()))
+                || !moving.add(record.name())) {
             return;
         }
         Consumer<NodeReply> done = reply -> {

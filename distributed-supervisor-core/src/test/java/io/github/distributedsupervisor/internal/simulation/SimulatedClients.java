@@ -227,7 +227,7 @@ final class SimulatedClients {
             return;
         }
         CompletableFuture<@Nullable ChildRecord> confirmed =
-                asker.keeper().confirmedRead(() -> asker.registry().read(name));
+                asker.parts().keeper.confirmedRead(() -> asker.registry().read(name));
         confirmed.whenCompleteAsync(
                 (record, failure) -> {
                     if (failure != null) {

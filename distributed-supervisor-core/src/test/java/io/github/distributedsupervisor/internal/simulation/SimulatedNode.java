@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.internal.NodeParts;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
-import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
@@ -236,8 +235,8 @@ final class SimulatedNode {
         return registry;
     }
 
-    LeaseKeeper keeper() {
-        return parts.keeper;
+    NodeParts parts() {
+        return parts;
     }
 
     WeakGuard guard() {

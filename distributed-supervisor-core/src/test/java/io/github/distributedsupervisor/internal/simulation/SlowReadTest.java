@@ -5,25 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** After the death of a node, reads of records wait until its partitions have new owners. */
+/** The cluster may change while a pass reads records. After the death of a node, that takes about a second. */
 class SlowReadTest {
 
     private static final String NAME = "child-0";
 
     private final Simulation simulation = new Simulation(5, Set.of(), false);
 
-    @Test
-    void newChildIsSuspectedDespiteSlowReads() {
+    @BeforeEach
+    void startNodes() {
         simulation.calmDown();
         simulation.leases = List.of(Simulation.LONGEST_LEASE);
         for (int i = 0; i < 3; i++) {
             simulation.grid.join(simulation.newNode());
         }
         simulation.runFor(5_000);
+    }
+
+    @Test
+    void newChildIsSuspectedDespiteSlowReads() {
         new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
         simulation.runFor(PoisonSuspicion.WELL_MILLIS - 200);
 
@@ -34,5 +40,29 @@ class SlowReadTest {
         assertThat(simulation.grid.record(NAME).history().lastFailures())
                 .extracting(ChildFailure::type)
                 .containsExactly("node lost");
+    }
+
+    @Test
+    void formerCoordinatorMovesNoChild() {
+        SimulatedNode owner = simulation.grid.only().owner(Simulation.partitionOf(NAME));
+        new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
+        owner.parts().drain.rest(Duration.ofSeconds(20));
+        simulation.runFor(5_000);
+        String host = simulation.grid.record(NAME).host();
+        assertThat(host).isNotEqualTo(owner.id());
+
+        for (SimulatedNode node : simulation.nodes()) {
+            node.threads().slowDownReads(node == owner ? 1_000 : 100);
+            node.parts().loop.wake();
+        }
+        simulation.runFor(50);
+        owner.parts().drain.takeAgain();
+
+        simulation.runFor(900);
+        assertThat(simulation.grid.record(NAME).host())
+                .as("while the owner reads")
+                .isEqualTo(host);
+        simulation.runFor(5_000);
+        assertThat(simulation.grid.record(NAME).host()).isEqualTo(owner.id());
     }
 }
