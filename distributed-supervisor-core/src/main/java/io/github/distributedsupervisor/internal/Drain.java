@@ -93,7 +93,7 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> handOffChildren(long deadline) {
-        host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 10); // slow children need the rest
+        host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 3); // slow children need the rest
         return announce(NodeState.EVICTING)
                 .thenComposeAsync(known -> awaitChildrenGone(deadline), thread)
                 .thenApplyAsync(
