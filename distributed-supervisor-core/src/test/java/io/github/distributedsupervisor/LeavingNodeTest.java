@@ -1,13 +1,20 @@
 package io.github.distributedsupervisor;
 
+import static com.hazelcast.internal.partition.IPartitionService.SERVICE_NAME;
+import static com.hazelcast.internal.partition.InternalPartitionService.MIGRATION_EVENT_TOPIC;
+import static com.hazelcast.internal.partition.InternalPartitionService.PARTITION_LOST_EVENT_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.jet.impl.util.Util;
+import com.hazelcast.spi.impl.eventservice.EventService;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +61,31 @@ class LeavingNodeTest {
         start.join();
         assertThat(hostOf(name)).isNotEqualTo(leaving.id());
         assertThat(CounterChild.EVER_TWO).doesNotContain(name);
+    }
+
+    @Test
+    void nodeClosesWhileAnotherMemberDoesNotAnswer() {
+        HazelcastInstance silent = cluster.nodes.get(0).hazelcast();
+        int listeners = partitionListenersKnownTo(silent);
+        leaving.supervisor().drain(Duration.ofSeconds(10));
+        CompletableFuture<Void> answers = new CompletableFuture<>();
+        TestCluster.blockRequests(silent, answers);
+
+        try {
+            assertThat(CompletableFuture.runAsync(leaving.supervisor()::close, task -> new Thread(task).start()))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            answers.complete(null);
+        }
+
+        await().until(() -> partitionListenersKnownTo(silent) == listeners - 2);
+    }
+
+    private static int partitionListenersKnownTo(HazelcastInstance member) {
+        EventService events = Util.getNodeEngine(member).getEventService();
+        return Stream.of(MIGRATION_EVENT_TOPIC, PARTITION_LOST_EVENT_TOPIC)
+                .mapToInt(topic -> events.getRegistrations(SERVICE_NAME, topic).size())
+                .sum();
     }
 
     @Test

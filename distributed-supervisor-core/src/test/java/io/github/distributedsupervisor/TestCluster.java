@@ -11,6 +11,8 @@ import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
+import com.hazelcast.spi.impl.operationservice.Operation;
+import com.hazelcast.spi.impl.operationservice.OperationService;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
@@ -227,6 +229,24 @@ public final class TestCluster implements AutoCloseable {
         @Override
         public void run() {
             end.join();
+        }
+    }
+
+    /** Keeps a member from answering requests that belong to no partition, until the future completes. */
+    static void blockRequests(HazelcastInstance member, CompletableFuture<Void> end) {
+        OperationService operations = Util.getNodeEngine(member).getOperationService();
+        for (int i = 0; i < operations.getGenericThreadCount(); i++) {
+            operations.execute(new Operation() {
+                @Override
+                public void run() {
+                    end.join();
+                }
+
+                @Override
+                public boolean returnsResponse() {
+                    return false;
+                }
+            });
         }
     }
 

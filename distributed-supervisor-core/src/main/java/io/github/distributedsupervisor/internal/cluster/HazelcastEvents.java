@@ -10,6 +10,7 @@ import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
+import io.github.distributedsupervisor.internal.transport.PartitionListeners;
 import io.github.distributedsupervisor.internal.transport.PartitionRepair;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
@@ -55,8 +56,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     public void close() {
         try {
             hazelcast.getCluster().removeMembershipListener(membership);
-            hazelcast.getPartitionService().removeMigrationListener(migration);
-            hazelcast.getPartitionService().removePartitionLostListener(loss);
+            PartitionListeners.remove(hazelcast, migration, loss);
         } catch (HazelcastInstanceNotActiveException e) {
             return; // Hazelcast has stopped, so there are no more events
         }
