@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A repeated or late request to stop a child does not stop a newer instance. */
+/** A repeated or late request gets the same answer as the first one, and does not stop a newer instance. */
 @Timeout(60)
 class RepeatedRequestsTest {
 
@@ -69,6 +69,16 @@ class RepeatedRequestsTest {
 
     private static NodeRequest terminate(String name, UUID id) {
         return NodeRequest.about(NodeRequest.Kind.TERMINATE, name, 0, id);
+    }
+
+    @Test
+    void repeatedStartOfDecliningChildIsDeclinedAgain() throws Exception {
+        String name = TestCluster.nameWhere("ledger-", prefix -> supervisor.isMine(prefix + "-declines")) + "-declines";
+        StoredSpec spec = new StoredSpec("ledger", name, NO_ARGUMENTS, Restart.PERMANENT, Shutdown.infinity());
+        NodeRequest start = NodeRequest.start(spec, UUID.randomUUID());
+        assertThat(answer(start)).isEqualTo(NodeReply.Status.DECLINED);
+
+        assertThat(send(start).get(10, TimeUnit.SECONDS)).isEqualTo(NodeReply.declined("not today"));
     }
 
     @Test

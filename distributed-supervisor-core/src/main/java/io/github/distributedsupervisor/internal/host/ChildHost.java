@@ -342,7 +342,7 @@ public class ChildHost implements ProcessOwner {
             }
             if (thrown instanceof ChildDeclinedException) {
                 LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
-                removeForGood(child, null, NodeReply.declined(failure.message()));
+                removeForGood(child, failure, NodeReply.declined(failure.message()));
             } else if (child.record.established()
                     && (child.record.spec().restart() != Restart.TEMPORARY
                             || thrown instanceof ChildStateUnreadableException)) { // its state must be kept

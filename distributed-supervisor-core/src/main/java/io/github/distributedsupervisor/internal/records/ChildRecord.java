@@ -61,8 +61,7 @@ public record ChildRecord(
     }
 
     /**
-     * Whether the child was removed because its first start failed. The record keeps the failure for the caller of that
-     * start.
+     * Whether the child was removed because its first start failed or was declined. The record keeps the reason for the caller of that start.
      */
     public boolean failedToStart() {
         return !live() && history.lastFailure() != null;
