@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,38 +59,27 @@ final class ChildStarter {
 
     /** @param completer completes the future */
     CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
-        return start(named(spec), false, coordinators::ask, completer);
+        return start(named(spec), false, completer);
     }
 
     /** Returns a reference to the child with this name. Starts the child if there is none. */
     CompletableFuture<ChildRef> getOrStart(ChildSpec spec, Executor completer) {
         String name = spec.name().orElseThrow();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
-        return runsHere.test(name)
-                ? CompletableFuture.completedFuture(refs.apply(name))
-                : start(spec, true, coordinators::ask, completer);
+        return runsHere.test(name) ? CompletableFuture.completedFuture(refs.apply(name)) : start(spec, true, completer);
     }
 
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
-        return new BulkStart(
-                        named,
-                        coordinators::partitionOf,
-                        spec -> start(spec, false, coordinators::askInBatch, Runnable::run),
-                        completer)
-                .run();
+        return new BulkStart(named, coordinators::partitionOf, spec -> start(spec, Runnable::run), completer).run();
     }
 
     private static ChildSpec named(ChildSpec spec) {
         return spec.name().isPresent() ? spec : spec.name(UUID.randomUUID().toString());
     }
 
-    private CompletableFuture<ChildRef> start(
-            ChildSpec spec,
-            boolean orGet,
-            BiFunction<NodeRequest, Duration, CompletableFuture<NodeReply>> ask,
-            Executor completer) {
+    private CompletableFuture<ChildRef> start(ChildSpec spec, boolean orGet, Executor completer) {
         ChildRef ref = refs.apply(spec.name().orElseThrow());
         StoredSpec stored = types.stored(spec, ref.name());
         CompletableFuture<ChildRef> started = new CompletableFuture<>();
@@ -103,7 +91,8 @@ final class ChildStarter {
                             + " of child '" + ref.name()
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
-        ask.apply(NodeRequest.start(stored, UUID.randomUUID()), timeout)
+        coordinators
+                .ask(NodeRequest.start(stored, UUID.randomUUID()), timeout)
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             starting.release(size);

@@ -37,13 +37,7 @@ final class CoordinatorClient {
     private final Threads threads;
     private final BiConsumer<NodeRequest, Consumer<NodeReply>> local;
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
-    private final StartBatches batches;
     private volatile boolean closed;
-
-    /** Sends a request once to a node. */
-    interface Sender {
-        CompletableFuture<NodeReply> send(String node, NodeRequest request);
-    }
 
     /** @param local answers the requests that this node sends to itself */
     CoordinatorClient(
@@ -55,27 +49,13 @@ final class CoordinatorClient {
         this.transport = transport;
         this.threads = threads;
         this.local = local;
-        this.batches = new StartBatches(this::send, this::soon);
     }
 
     /** Sends a request. Completes with the final reply, which is never RETRY, or fails when the time is over. */
     CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout) {
-        return ask(request, timeout, this::send);
-    }
-
-    /** Like {@link #ask}, but sends the first attempt of a start together with other starts for the same node. */
-    CompletableFuture<NodeReply> askInBatch(NodeRequest start, Duration timeout) {
-        return ask(
-                start,
-                timeout,
-                (node, request) ->
-                        node.equals(directory.self()) ? send(node, request) : batches.add(node, request, timeout));
-    }
-
-    private CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout, Sender first) {
         CompletableFuture<NodeReply> result = untilClosed(new CompletableFuture<>());
         if (!result.isDone()) {
-            attemptSafely(first, request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
+            attemptSafely(request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
         }
         return result;
     }
@@ -101,15 +81,14 @@ final class CoordinatorClient {
         }
     }
 
-    private void attempt(
-            Sender sender, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private void attempt(NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         String coordinator = directory.coordinatorOf(request.name());
         if (coordinator == null) {
             String why = directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children";
             again(request, deadline, pause, result, why);
             return;
         }
-        CompletableFuture<NodeReply> answer = sender.send(coordinator, request);
+        CompletableFuture<NodeReply> answer = send(coordinator, request);
         long left = Math.max(1, deadline - Time.SYSTEM.millis());
         answer.orTimeout(left, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
@@ -158,8 +137,7 @@ final class CoordinatorClient {
         try {
             threads.scheduler()
                     .schedule(
-                            () -> attemptSafely(
-                                    this::send, request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
+                            () -> attemptSafely(request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
                             pause,
                             TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -174,10 +152,9 @@ final class CoordinatorClient {
     }
 
     /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
-    private void attemptSafely(
-            Sender sender, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private void attemptSafely(NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         try {
-            attempt(sender, request, deadline, pause, result);
+            attempt(request, deadline, pause, result);
         } catch (Throwable e) {
             result.completeExceptionally(e);
         }

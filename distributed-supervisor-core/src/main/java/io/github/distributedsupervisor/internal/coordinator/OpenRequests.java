@@ -2,14 +2,9 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,29 +60,6 @@ public final class OpenRequests {
                 request.accept(asked);
             }
         });
-    }
-
-    /**
-     * Handles several requests, and replies once with all answers. The answer to a request that does not end in time is
-     * RETRY, so that it does not delay the others any longer. That request continues.
-     */
-    void runAll(
-            List<NodeRequest> requests,
-            long waitMillis,
-            BiConsumer<NodeRequest, Consumer<NodeReply>> handler,
-            Consumer<NodeReply> replyTo) {
-        List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
-        for (NodeRequest request : requests) {
-            CompletableFuture<NodeReply> answer = new CompletableFuture<>();
-            answers.add(answer);
-            handler.accept(request, answer::complete);
-        }
-        threads.within(waitMillis, CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)))
-                .thenRunAsync(
-                        () -> replyTo.accept(NodeReply.many(answers.stream()
-                                .map(answer -> answer.getNow(NodeReply.RETRY))
-                                .toList())),
-                        Runnable::run);
     }
 
     /**

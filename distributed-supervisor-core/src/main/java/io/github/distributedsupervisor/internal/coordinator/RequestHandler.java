@@ -67,7 +67,6 @@ public record RequestHandler(
      */
     private boolean answerAtOnce(NodeRequest request, Consumer<NodeReply> replyTo) {
         switch (request.kind()) {
-            case START_MANY -> open.runAll(request.starts(), request.number(), this::control, replyTo);
             case LEASE -> confirmLease(Objects.requireNonNull(request.announcement()), replyTo);
             case RELAY_LEASE -> relay.relay(request, replyTo);
             case BULLETIN -> replyTo.accept(relay.confirm(request));
@@ -165,8 +164,7 @@ public record RequestHandler(
                         replyTo);
             case DRAIN -> drain.accept(replyTo);
             case UNDRAIN -> undrain.accept(replyTo);
-            case START_MANY,
-                    LEASE,
+            case LEASE,
                     RELAY_LEASE,
                     BULLETIN,
                     ASK_TAKEOVER,

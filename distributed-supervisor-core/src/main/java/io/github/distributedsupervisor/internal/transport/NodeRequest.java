@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of request
  * @param name the name of the child; in TERMINATING the reason; in BULLETIN the nodes that ask; empty if there is none
- * @param number an incarnation; 0 for any; in RUN_NOW the time of the request in epoch millis; in START_MANY the
- *     milliseconds to wait for the children
+ * @param number an incarnation; 0 for any; in RUN_NOW the time of the request in epoch millis
  * @param node the id of a node; in RUN_NOW the name of the schedule or reminder; in ASK_TAKEOVER the ids of all members
  *     that the sender sees, separated by spaces
  * @param id the id of the start request that created the child. It stays the same when the child restarts or moves, but
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param listing the children to list
  * @param states in MERGE_STATE the last state of the stopped instance, then, if known, the state that both instances
  *     started from
- * @param starts in START_MANY the requests of the kind START
  */
 public record NodeRequest(
         Kind kind,
@@ -41,10 +39,9 @@ public record NodeRequest(
         Map<String, Long> numbers,
         @Nullable Announcement announcement,
         @Nullable Listing listing,
-        List<byte[]> states,
-        List<NodeRequest> starts) {
+        List<byte[]> states) {
 
-    /** Without a listing, states and starts. */
+    /** Without a listing and states. */
     public NodeRequest(
             Kind kind,
             String name,
@@ -54,7 +51,7 @@ public record NodeRequest(
             @Nullable StoredSpec spec,
             Map<String, Long> numbers,
             @Nullable Announcement announcement) {
-        this(kind, name, number, node, id, spec, numbers, announcement, null, List.of(), List.of());
+        this(kind, name, number, node, id, spec, numbers, announcement, null, List.of());
     }
 
     /** The kind of a request. Sent by ordinal: add new values only at the end. */
@@ -127,9 +124,7 @@ public record NodeRequest(
         /** To the relay of a large cluster: put my LEASE request into your next BULLETIN. */
         RELAY_LEASE,
         /** To all, from the relay: these nodes ask for their leases. */
-        BULLETIN,
-        /** To a coordinator: handle each of {@code starts}. Answer RETRY for those that do not end in time. */
-        START_MANY
+        BULLETIN
     }
 
     public static NodeRequest about(Kind kind, String name, long number) {
@@ -155,11 +150,6 @@ public record NodeRequest(
 
     public static NodeRequest start(StoredSpec spec, UUID id) {
         return new NodeRequest(Kind.START, spec.name(), 0, null, id, spec, Map.of(), null);
-    }
-
-    public static NodeRequest startMany(List<NodeRequest> starts, long waitMillis) {
-        return new NodeRequest(
-                Kind.START_MANY, "", waitMillis, null, null, null, Map.of(), null, null, List.of(), starts);
     }
 
     /**
@@ -192,7 +182,7 @@ public record NodeRequest(
     }
 
     public static NodeRequest list(Listing listing) {
-        return new NodeRequest(Kind.LIST, "", 0, null, null, null, Map.of(), null, listing, List.of(), List.of());
+        return new NodeRequest(Kind.LIST, "", 0, null, null, null, Map.of(), null, listing, List.of());
     }
 
     public static NodeRequest compare(String coordinator, Map<String, Long> incarnations) {
@@ -226,7 +216,7 @@ public record NodeRequest(
 
     public static NodeRequest mergeState(String name, byte[] state, byte @Nullable [] common) {
         List<byte[]> states = common == null ? List.of(state) : List.of(state, common);
-        return new NodeRequest(Kind.MERGE_STATE, name, 0, null, null, null, Map.of(), null, null, states, List.of());
+        return new NodeRequest(Kind.MERGE_STATE, name, 0, null, null, null, Map.of(), null, null, states);
     }
 
     public static NodeRequest terminating(Announcement announcement, String reason, Map<String, ChildStatus> children) {
