@@ -5,11 +5,11 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -17,10 +17,17 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts many children, but only a limited number at a time. When one has started or failed, the next one begins. */
+/**
+ * Starts many children, but only a limited number at a time. When one has started or failed, the next one begins. The
+ * limit grows while starts are fast, because more records are then written together (decision 62).
+ */
 final class BulkStart {
 
-    static final int UNDER_WAY = 256;
+    private static final int FIRST_LIMIT = 256;
+    private static final int HIGHEST_LIMIT = 1_024;
+
+    /** The highest limit can make a start four times as slow. The store must still save it in time. */
+    private static final long FAST_MILLIS = 1_000;
 
     /** So many children are sorted at a time. With more, all starts that are under way would be on one node. */
     private static final int SORTED = 16_384;
@@ -28,15 +35,17 @@ final class BulkStart {
     private final List<ChildSpec> specs;
     private final Function<ChildSpec, CompletableFuture<ChildRef>> start;
     private final Executor executor;
+    private final Time time;
+    private final long fastMillis;
     private final StartResult[] results;
 
     /** The indexes of the specs, in the order of their starts. */
     private final int[] order;
 
+    private final AtomicInteger limit = new AtomicInteger(FIRST_LIMIT);
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger wanted = new AtomicInteger();
     private final AtomicInteger underWay = new AtomicInteger();
-    private final Queue<Integer> again = new ConcurrentLinkedQueue<>();
     private final AtomicInteger left;
     private final CompletableFuture<List<StartResult>> done = new CompletableFuture<>();
 
@@ -45,15 +54,20 @@ final class BulkStart {
      * @param partitionOf the partition of a name. The children of a partition start together, because their records are
      *     then written together
      * @param executor handles the result of each start
+     * @param timeout the time limit of one start
      */
     BulkStart(
             List<ChildSpec> specs,
             ToIntFunction<String> partitionOf,
             Function<ChildSpec, CompletableFuture<ChildRef>> start,
-            Executor executor) {
+            Executor executor,
+            Time time,
+            Duration timeout) {
         this.specs = specs;
         this.start = start;
         this.executor = executor;
+        this.time = time;
+        this.fastMillis = Math.min(FAST_MILLIS, timeout.toMillis() / 10);
         this.results = new StartResult[specs.size()];
         this.left = new AtomicInteger(specs.size());
         // reversed bits, because partitions with neighbouring numbers often have the same owner
@@ -74,58 +88,54 @@ final class BulkStart {
         if (specs.isEmpty()) {
             done.complete(List.of());
         }
-        for (int i = 0; i < Math.min(UNDER_WAY, specs.size()); i++) {
-            startNext();
-        }
+        startMore();
         return done;
     }
 
     /**
-     * Starts the next child. If another call is already running, that call also does the work of this one. Otherwise
-     * the calls would nest deeply when the supervisor is closed, because each start then fails at once on this thread.
+     * Starts children up to the limit. If another call is already running, that call also does the work of this one.
+     * Otherwise the calls would nest deeply when the supervisor is closed, because each start then fails at once on
+     * this thread.
      */
-    private void startNext() {
+    private void startMore() {
         if (wanted.getAndIncrement() > 0) {
-            return; // the running call starts this child too
+            return;
         }
         do {
-            Integer postponed = again.poll();
-            if (postponed != null) {
-                start(postponed);
-            } else if (next.get() < order.length) {
-                start(order[next.getAndIncrement()]);
+            while (next.get() < order.length && underWay.get() < limit.get() && start(order[next.get()])) {
+                next.incrementAndGet();
             }
         } while (wanted.decrementAndGet() > 0);
     }
 
-    private void start(int index) {
+    /** Returns false when the child must wait until another start has ended and freed its memory. */
+    private boolean start(int index) {
+        long begin = time.millis();
+        boolean alone = underWay.get() == 0;
         CompletableFuture<ChildRef> started;
         try {
             started = start.apply(specs.get(index));
-        } catch (MailboxFullException e) {
-            if (underWay.get() > 0) {
-                again.add(index); // try again when another start has ended and freed its memory
-                return;
-            }
-            started = CompletableFuture.failedFuture(e);
         } catch (RuntimeException e) {
+            if (e instanceof MailboxFullException && !alone) {
+                return false;
+            }
             started = CompletableFuture.failedFuture(e);
         }
         underWay.incrementAndGet();
-        started.whenCompleteAsync((ref, failure) -> note(index, ref, failure), executor);
+        started.whenCompleteAsync((ref, failure) -> note(index, ref, failure, time.millis() - begin), executor);
+        return true;
     }
 
-    private void note(int index, @Nullable ChildRef ref, @Nullable Throwable failure) {
+    private void note(int index, @Nullable ChildRef ref, @Nullable Throwable failure, long millis) {
         String name = specs.get(index).name().orElseThrow();
+        limit.updateAndGet(
+                old -> millis < fastMillis ? Math.min(HIGHEST_LIMIT, old + 1) : Math.max(FIRST_LIMIT, old - 1));
         underWay.decrementAndGet();
         results[index] = new StartResult(name, ref, failure == null ? null : unchecked(failure));
         if (left.decrementAndGet() == 0) { // also makes the results of the other threads visible
             done.complete(List.of(results));
         } else {
-            startNext();
-            if (!again.isEmpty()) {
-                startNext(); // the freed memory may be enough for more than one
-            }
+            startMore();
         }
     }
 

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.time.Duration;
@@ -72,7 +73,14 @@ final class ChildStarter {
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
-        return new BulkStart(named, coordinators::partitionOf, spec -> start(spec, Runnable::run), completer).run();
+        return new BulkStart(
+                        named,
+                        coordinators::partitionOf,
+                        spec -> start(spec, Runnable::run),
+                        completer,
+                        Time.SYSTEM,
+                        timeout)
+                .run();
     }
 
     private static ChildSpec named(ChildSpec spec) {

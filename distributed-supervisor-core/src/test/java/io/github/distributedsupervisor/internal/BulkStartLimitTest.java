@@ -6,16 +6,26 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BulkStartLimitTest {
 
+    private static final Duration FAST = Duration.ofMillis(900);
+    private static final Duration SLOW = Duration.ofSeconds(2);
+
+    private Duration now = Duration.ZERO;
     private final Queue<CompletableFuture<ChildRef>> underWay = new ArrayDeque<>();
     private final Queue<Runnable> continuations = new ArrayDeque<>();
 
@@ -31,39 +41,68 @@ class BulkStartLimitTest {
         }
     }
 
-    @Test
-    void limitsStartsInProgress() {
-        CompletableFuture<List<StartResult>> done = new BulkStart(
-                        specs(1_000),
-                        name -> 0,
-                        spec -> {
-                            CompletableFuture<ChildRef> start = new CompletableFuture<>();
-                            underWay.add(start);
-                            return start;
-                        },
-                        continuations::add)
-                .run();
-        int finished = 0;
-        while (!done.isDone()) {
-            assertThat(underWay).hasSize(Math.min(BulkStart.UNDER_WAY, 1_000 - finished));
+    private CompletableFuture<List<StartResult>> run(
+            int count,
+            ToIntFunction<String> partitionOf,
+            Function<ChildSpec, CompletableFuture<ChildRef>> start,
+            Executor executor) {
+        Time time = new Time() {
+            @Override
+            public long epochMillis() {
+                return millis();
+            }
+
+            @Override
+            public long nanos() {
+                return now.toNanos();
+            }
+        };
+        return new BulkStart(specs(count), partitionOf, start, executor, time, Duration.ofSeconds(30)).run();
+    }
+
+    private CompletableFuture<ChildRef> begin(ChildSpec spec) {
+        CompletableFuture<ChildRef> start = new CompletableFuture<>();
+        underWay.add(start);
+        return start;
+    }
+
+    /** Ends all starts that are in progress, after a time. Returns how many there were. */
+    private int endAfter(Duration time) {
+        now = now.plus(time);
+        int count = underWay.size();
+        for (int i = 0; i < count; i++) {
             underWay.remove().completeExceptionally(new IllegalStateException("as told"));
-            finished++;
             goOn();
         }
-        assertThat(finished).isEqualTo(1_000);
+        return count;
+    }
+
+    @Test
+    void slowStartsKeepTheFirstLimit() {
+        CompletableFuture<List<StartResult>> done = run(1_000, name -> 0, this::begin, continuations::add);
+
+        assertThat(Stream.of(SLOW, SLOW, SLOW, SLOW).map(this::endAfter)).containsExactly(256, 256, 256, 232);
         assertThat(done.join()).hasSize(1_000);
     }
 
     @Test
+    void fastStartsRaiseLimitUntilTheyGetSlow() {
+        CompletableFuture<List<StartResult>> done = run(4_200, name -> 0, this::begin, continuations::add);
+
+        assertThat(Stream.of(FAST, FAST, FAST, FAST, SLOW, SLOW, SLOW).map(this::endAfter))
+                .containsExactly(256, 512, 1_024, 1_024, 1_024, 256, 104);
+        assertThat(done.join()).hasSize(4_200);
+    }
+
+    @Test
     void survivesManyFailuresAtOnce() {
-        CompletableFuture<List<StartResult>> done = new BulkStart(
-                        specs(20_000),
-                        name -> 0,
-                        spec -> {
-                            throw new IllegalArgumentException(spec.name().orElseThrow());
-                        },
-                        continuations::add)
-                .run();
+        CompletableFuture<List<StartResult>> done = run(
+                20_000,
+                name -> 0,
+                spec -> {
+                    throw new IllegalArgumentException(spec.name().orElseThrow());
+                },
+                continuations::add);
         goOn();
         assertThat(done.join())
                 .hasSize(20_000)
@@ -72,23 +111,19 @@ class BulkStartLimitTest {
 
     @Test
     void fullMailboxDelaysStartInsteadOfFailing() {
-        int room = 10;
-        CompletableFuture<List<StartResult>> done = new BulkStart(
-                        specs(1_000),
-                        name -> 0,
-                        spec -> {
-                            if (underWay.size() == room) {
-                                throw new MailboxFullException("no room");
-                            }
-                            CompletableFuture<ChildRef> start = new CompletableFuture<>();
-                            underWay.add(start);
-                            return start;
-                        },
-                        Runnable::run)
-                .run();
-        while (!done.isDone()) {
-            assertThat(underWay).isNotEmpty();
-            underWay.remove().completeExceptionally(new IllegalStateException("as told"));
+        CompletableFuture<List<StartResult>> done = run(
+                1_000,
+                name -> 0,
+                spec -> {
+                    if (underWay.size() == 10) {
+                        throw new MailboxFullException("no room");
+                    }
+                    return begin(spec);
+                },
+                continuations::add);
+
+        for (int round = 0; round < 100; round++) {
+            assertThat(endAfter(round < 90 ? FAST : SLOW)).isEqualTo(10);
         }
         assertThat(done.join())
                 .allSatisfy(result -> assertThat(result.failure()).hasMessage("as told"));
@@ -96,12 +131,11 @@ class BulkStartLimitTest {
 
     @Test
     void survivesManyFailuresOnOneThread() {
-        CompletableFuture<List<StartResult>> done = new BulkStart(
-                        specs(20_000),
-                        name -> 0,
-                        spec -> CompletableFuture.failedFuture(new IllegalStateException("closed")),
-                        Runnable::run)
-                .run();
+        CompletableFuture<List<StartResult>> done = run(
+                20_000,
+                name -> 0,
+                spec -> CompletableFuture.failedFuture(new IllegalStateException("closed")),
+                Runnable::run);
         assertThat(done).isCompleted();
         assertThat(done.join()).hasSize(20_000);
     }
@@ -109,15 +143,14 @@ class BulkStartLimitTest {
     @Test
     void childrenOfAPartitionStartTogether() {
         List<String> started = new ArrayList<>();
-        CompletableFuture<List<StartResult>> done = new BulkStart(
-                        specs(6),
-                        name -> name.hashCode() % 2,
-                        spec -> {
-                            started.add(spec.name().orElseThrow());
-                            return CompletableFuture.failedFuture(new IllegalStateException("as told"));
-                        },
-                        Runnable::run)
-                .run();
+        CompletableFuture<List<StartResult>> done = run(
+                6,
+                name -> name.hashCode() % 2,
+                spec -> {
+                    started.add(spec.name().orElseThrow());
+                    return CompletableFuture.failedFuture(new IllegalStateException("as told"));
+                },
+                Runnable::run);
 
         assertThat(started).containsSequence("c0", "c2", "c4").containsSequence("c1", "c3", "c5");
         assertThat(done.join()).extracting(StartResult::name).containsExactly("c0", "c1", "c2", "c3", "c4", "c5");
