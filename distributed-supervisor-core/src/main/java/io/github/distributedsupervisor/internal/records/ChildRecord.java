@@ -105,6 +105,11 @@ public record ChildRecord(
                 && Objects.equals(spec.pin(), before.spec.pin());
     }
 
+    /** Whether this is the end of a start that was not the first one of the child. */
+    boolean runsAgainAfter(ChildRecord before) {
+        return phase == Phase.RUNNING && before.phase != Phase.RUNNING && before.established;
+    }
+
     /** Creates the record of a new child. Without a host it waits until a node can run it. */
     public static ChildRecord create(
             StoredSpec spec, @Nullable ChildRecord previous, @Nullable String host, UUID startId, long now) {

@@ -120,10 +120,16 @@ public class Registry implements Records {
      * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the
      * record to find out whether the change was applied. The future completes when the grid has the record. With a
      * store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
+     *
+     * <p>A child that runs again does not wait for the store, because the store can restore it without this change.
      */
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
-        return save(grid.change(expected, update, condition), (store, record) -> store.save(record));
+        boolean waits = expected == null || !update.runsAgainAfter(expected);
+        return save(grid.change(expected, update, condition), (store, record) -> {
+            CompletableFuture<Boolean> saved = store.save(record);
+            return waits ? saved : CompletableFuture.completedFuture(false);
+        });
     }
 
     /**
