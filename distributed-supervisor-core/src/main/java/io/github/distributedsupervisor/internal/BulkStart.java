@@ -128,8 +128,8 @@ final class BulkStart {
 
     private void note(int index, @Nullable ChildRef ref, @Nullable Throwable failure, long millis) {
         String name = specs.get(index).name().orElseThrow();
-        limit.updateAndGet(
-                old -> millis < fastMillis ? Math.min(HIGHEST_LIMIT, old + 1) : Math.max(FIRST_LIMIT, old - 1));
+        boolean fast = failure == null && millis < fastMillis; // a refusal says nothing about the time of a start
+        limit.updateAndGet(old -> fast ? Math.min(HIGHEST_LIMIT, old + 1) : Math.max(FIRST_LIMIT, old - 1));
         underWay.decrementAndGet();
         results[index] = new StartResult(name, ref, failure == null ? null : unchecked(failure));
         if (left.decrementAndGet() == 0) { // also makes the results of the other threads visible

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.support.Time;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class BulkStartLimitTest {
 
+    private static final ChildRef STARTED = (ChildRef) Proxy.newProxyInstance(
+            ChildRef.class.getClassLoader(), new Class<?>[] {ChildRef.class}, (ref, method, arguments) -> null);
     private static final Duration FAST = Duration.ofMillis(900);
     private static final Duration SLOW = Duration.ofSeconds(2);
 
@@ -71,7 +74,7 @@ class BulkStartLimitTest {
         now = now.plus(time);
         int count = underWay.size();
         for (int i = 0; i < count; i++) {
-            underWay.remove().completeExceptionally(new IllegalStateException("as told"));
+            underWay.remove().complete(STARTED);
             goOn();
         }
         return count;
@@ -92,6 +95,18 @@ class BulkStartLimitTest {
         assertThat(Stream.of(FAST, FAST, FAST, FAST, SLOW, SLOW, SLOW).map(this::endAfter))
                 .containsExactly(256, 512, 1_024, 1_024, 1_024, 256, 104);
         assertThat(done.join()).hasSize(4_200);
+    }
+
+    @Test
+    void fastFailuresKeepTheFirstLimit() {
+        run(1_000, name -> 0, this::begin, continuations::add);
+
+        for (int i = 0; i < 500; i++) {
+            underWay.remove().completeExceptionally(new IllegalStateException("as told"));
+            goOn();
+        }
+
+        assertThat(underWay).hasSize(256);
     }
 
     @Test
@@ -125,8 +140,7 @@ class BulkStartLimitTest {
         for (int round = 0; round < 100; round++) {
             assertThat(endAfter(round < 90 ? FAST : SLOW)).isEqualTo(10);
         }
-        assertThat(done.join())
-                .allSatisfy(result -> assertThat(result.failure()).hasMessage("as told"));
+        assertThat(done.join()).allMatch(StartResult::started);
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -156,8 +155,7 @@ public final class Coordinator {
     private void answerRepeated(ChildRecord record, Consumer<NodeReply> replyTo) {
         ChildFailure failure = record.history().lastFailure();
         if (record.failedToStart() && failure != null) {
-            boolean declined = failure.type().equals(ChildDeclinedException.class.getName());
-            replyTo.accept(declined ? NodeReply.declined(failure.message()) : NodeReply.failed(failure));
+            replyTo.accept(NodeReply.failed(failure));
         } else if (!record.live() || record.established()) {
             replyTo.accept(NodeReply.ok(record.incarnation()));
         } else if (record.phase() == Phase.STARTING && record.host() != null) {
