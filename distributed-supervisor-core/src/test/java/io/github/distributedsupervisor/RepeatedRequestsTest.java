@@ -79,6 +79,9 @@ class RepeatedRequestsTest {
         assertThat(answer(start)).isEqualTo(NodeReply.Status.DECLINED);
 
         assertThat(send(start).get(10, TimeUnit.SECONDS)).isEqualTo(NodeReply.declined("not today"));
+
+        start(name, UUID.randomUUID());
+        assertThat(answer(start)).isEqualTo(NodeReply.Status.DECLINED);
     }
 
     @Test

@@ -157,7 +157,7 @@ public final class Coordinator {
         if (record.failedToStart() && failure != null) {
             replyTo.accept(NodeReply.failed(failure));
         } else if (!record.live() || record.established()) {
-            replyTo.accept(NodeReply.ok(record.incarnation()));
+            replyTo.accept(okUnlessDeclined(record, record.incarnation()));
         } else if (record.phase() == Phase.STARTING && record.host() != null) {
             if (claims.clearance(null) == null) {
                 replyTo.accept(NodeReply.RETRY); // a lost node may run another child with this name
@@ -171,6 +171,11 @@ public final class Coordinator {
         } else {
             replyTo.accept(NodeReply.RETRY);
         }
+    }
+
+    private static NodeReply okUnlessDeclined(ChildRecord record, long incarnation) {
+        String why = record.whyDeclined();
+        return why == null ? NodeReply.ok(incarnation) : NodeReply.declined(why);
     }
 
     private void create(StoredSpec spec, @Nullable ChildRecord previous, UUID id, Consumer<NodeReply> replyTo) {
@@ -198,7 +203,7 @@ public final class Coordinator {
             ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
             creationEnded(spec.name(), null);
             if (outcome.applied() && previous != null && !previous.failedToStart()) {
-                answers.put(previous.startId(), NodeReply.ok(0));
+                answers.put(previous.startId(), okUnlessDeclined(previous, 0));
             }
             if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
                 replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members

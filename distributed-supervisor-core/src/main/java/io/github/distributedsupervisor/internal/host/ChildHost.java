@@ -342,7 +342,9 @@ public class ChildHost implements ProcessOwner {
             }
             if (thrown instanceof ChildDeclinedException) {
                 LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
-                removeForGood(child, failure, NodeReply.declined(failure.message()));
+                ChildFailure withoutStack =
+                        new ChildFailure(failure.at(), failure.incarnation(), failure.type(), failure.message(), "");
+                removeForGood(child, withoutStack, NodeReply.declined(failure.message()));
             } else if (child.record.established()
                     && (child.record.spec().restart() != Restart.TEMPORARY
                             || thrown instanceof ChildStateUnreadableException)) { // its state must be kept

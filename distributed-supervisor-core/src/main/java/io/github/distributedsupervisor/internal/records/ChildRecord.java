@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -61,10 +62,17 @@ public record ChildRecord(
     }
 
     /**
-     * Whether the child was removed because its first start failed or was declined. The record keeps the reason for the caller of that start.
+     * Whether the child was removed because its first start failed. The record keeps the failure for the caller of that
+     * start.
      */
     public boolean failedToStart() {
-        return !live() && history.lastFailure() != null;
+        return !live() && history.lastFailure() != null && whyDeclined() == null;
+    }
+
+    /** The reason if the child was removed because it declined its first start, otherwise null. */
+    public @Nullable String whyDeclined() {
+        ChildFailure last = live() ? null : history.lastFailure();
+        return last != null && last.type().equals(ChildDeclinedException.class.getName()) ? last.message() : null;
     }
 
     /** Whether a failed start is the only reason for this tombstone. Then a merge may bring the child back. */
