@@ -51,6 +51,11 @@ public final class Auditor {
         return problems;
     }
 
+    /** Whether a check has no result yet. Must be called before {@link #problems}. */
+    boolean isUnderWay() {
+        return underWay.get();
+    }
+
     /** Starts one check. Runs on the thread of the reconcile loop and does not block. */
     void sweep(ClusterView view, List<ChildRecord> coordinated) {
         long round = rounds + 1;
@@ -88,7 +93,9 @@ public final class Auditor {
 
     /** Called for a sweep without a check. Only problems that last for several sweeps in a row are counted. */
     void skip() {
-        round(Set.of());
+        if (!isUnderWay()) {
+            round(Set.of());
+        }
     }
 
     private void execute(Runnable comparison) {

@@ -26,7 +26,12 @@ final class QuietSweeps {
     /** A complete sweep asks all nodes. So in a large cluster it comes this many sweeps later for each node. */
     static final int SWEEPS_PER_NODE = 3;
 
+    /** With so many records, a complete pass and its audit can take longer than a sweep (decision 64). */
+    static final int MANY_RECORDS = 10_000;
+
     private long mark;
+    /** How many records the last complete pass has read. */
+    private int records;
     /** False from the start of a pass until {@link #foundInOrder}, so a complete pass follows one that has failed. */
     private boolean inOrder;
     /** Whether the audit of the last complete pass has found nothing, or only names that were compared again. */
@@ -45,6 +50,9 @@ final class QuietSweeps {
     /** The names that were unsettled in the last pass and have not changed since. */
     private Set<String> stalled = Set.of();
 
+    /** The names that were compared while the audit had no result. */
+    private Set<String> duringAudit = new HashSet<>();
+
     /** Makes the next pass compare all records. */
     void disturb() {
         inOrder = false;
@@ -55,24 +63,37 @@ final class QuietSweeps {
      *
      * @param newMark differs from the last one if members or partitions have changed
      * @param changed the names that have changed since the last call; null when they are not known
+     * @param auditing whether an audit has no result yet
      * @param problems the names for which nodes and records differed in the last audit; null when not all nodes have
      *     answered
      * @param sweeps whether this pass is a sweep. When a sweep compares all records, it also starts an audit
      * @return the names to compare; null for all
      */
     @Nullable
-    Set<String> begin(long newMark, @Nullable Set<String> changed, @Nullable Set<String> problems, boolean sweeps) {
+    Set<String> begin(
+            long newMark,
+            @Nullable Set<String> changed,
+            boolean auditing,
+            @Nullable Set<String> problems,
+            boolean sweeps) {
         Set<String> names = new HashSet<>(unsettled);
         stalled = new HashSet<>(unsettled);
         if (changed != null) {
             names.addAll(changed);
             stalled.removeAll(changed);
         }
-        // a child that changes during an audit looks like a problem, but this pass compares it anyway
-        audited |= problems != null && names.containsAll(problems);
+        // a child that changes during an audit looks like a problem, but it is compared anyway
+        audited |= problems != null
+                && problems.stream().allMatch(name -> names.contains(name) || duringAudit.contains(name));
         extra = names.isEmpty() ? extra : 0;
-        boolean enough = inOrder && audited && changed != null && newMark == mark && left + extra > 0;
+        boolean awaitsAudit = auditing && records >= MANY_RECORDS;
+        boolean enough = inOrder && (audited || awaitsAudit) && changed != null && newMark == mark && left + extra > 0;
         inOrder = enough && names.isEmpty();
+        if (enough && !audited) {
+            duringAudit.addAll(names);
+        } else {
+            duringAudit = new HashSet<>();
+        }
         if (enough) {
             left -= sweeps ? 1 : 0;
             return names;
@@ -104,7 +125,8 @@ final class QuietSweeps {
      * @param until the runs that are due before this time count as unsettled anyway; in epoch millis
      */
     void read(List<ChildRecord> all, int moreNodes, long until, long sweepMillis) {
-        extra = wasSweep ? Math.max(all.size() / RECORDS_PER_SWEEP, moreNodes * SWEEPS_PER_NODE) : 0;
+        records = all.size();
+        extra = wasSweep ? Math.max(records / RECORDS_PER_SWEEP, moreNodes * SWEEPS_PER_NODE) : 0;
         for (ChildRecord record : all) {
             PlannedRun run = record.phase() == Phase.PASSIVE ? RunPlanner.first(record.spec()) : null;
             if (run != null) { // half of the time, because sweeps can be late

@@ -187,8 +187,12 @@ public final class ReconcileLoop {
         }
         if (context.guard().holds()) {
             // must be taken before the records are read
-            Set<String> names =
-                    quiet.begin(directory.partitions().look(), registry.takeChanged(), auditor.problems(), sweeps);
+            Set<String> names = quiet.begin(
+                    directory.partitions().look(),
+                    registry.takeChanged(),
+                    auditor.isUnderWay(),
+                    auditor.problems(),
+                    sweeps);
             if (names == null) {
                 compareAll(sweeps);
             } else {

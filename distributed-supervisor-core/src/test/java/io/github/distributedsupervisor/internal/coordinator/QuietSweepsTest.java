@@ -28,7 +28,7 @@ class QuietSweepsTest {
     private final QuietSweeps sweeps = new QuietSweeps();
 
     private Set<String> sweep(Set<String> changed) {
-        return sweeps.begin(MARK, changed, NONE, true);
+        return sweeps.begin(MARK, changed, false, NONE, true);
     }
 
     private void comparedAll(Set<String> unsettled) {
@@ -73,7 +73,7 @@ class QuietSweepsTest {
     @Test
     void comparesAllAfterChangeOfMembers() {
         comparedAll(NONE);
-        assertThat(sweeps.begin(MARK + 1, NONE, NONE, true)).isNull();
+        assertThat(sweeps.begin(MARK + 1, NONE, false, NONE, true)).isNull();
     }
 
     @Test
@@ -91,7 +91,7 @@ class QuietSweepsTest {
 
     @Test
     void comparesAllWhenOtherNodesWereNotAsked() {
-        sweeps.begin(MARK, NONE, NONE, false);
+        sweeps.begin(MARK, NONE, false, NONE, false);
         sweeps.foundInOrder(NONE);
         assertThat(sweep(NONE)).isNull();
     }
@@ -99,17 +99,41 @@ class QuietSweepsTest {
     @Test
     void comparesAllWhenNodeHasNotAnswered() {
         comparedAll(NONE);
-        assertThat(sweeps.begin(MARK, NONE, null, true)).isNull();
+        assertThat(sweeps.begin(MARK, NONE, false, null, true)).isNull();
+    }
+
+    @Test
+    void manyRecordsWaitForResultOfAudit() {
+        readMany(QuietSweeps.MANY_RECORDS / QuietSweeps.RECORDS_PER_SWEEP, RECORD);
+
+        assertThat(sweeps.begin(MARK, NONE, true, null, true)).isEmpty();
+        assertThat(sweeps.begin(MARK, NONE, false, A, true)).isNull();
+    }
+
+    @Test
+    void changeDuringLongAuditIsNoProblem() {
+        readMany(QuietSweeps.MANY_RECORDS / QuietSweeps.RECORDS_PER_SWEEP, RECORD);
+        assertThat(sweeps.begin(MARK, A, true, null, true)).isEqualTo(A);
+        sweeps.foundInOrder(NONE);
+
+        assertThat(sweeps.begin(MARK, NONE, false, A, true)).isEmpty();
+    }
+
+    @Test
+    void fewRecordsDoNotWaitForAudit() {
+        readMany(1, RECORD);
+
+        assertThat(sweeps.begin(MARK, NONE, true, null, true)).isNull();
     }
 
     @Test
     void onlyProblemOfChangedChildIsIgnored() {
         comparedAll(NONE);
-        assertThat(sweeps.begin(MARK, NONE, A, true)).isNull();
+        assertThat(sweeps.begin(MARK, NONE, false, A, true)).isNull();
         sweeps.foundInOrder(NONE);
-        assertThat(sweeps.begin(MARK, A, A, true)).isEqualTo(A);
+        assertThat(sweeps.begin(MARK, A, false, A, true)).isEqualTo(A);
         sweeps.foundInOrder(NONE);
-        assertThat(sweeps.begin(MARK, NONE, A, true)).isEmpty();
+        assertThat(sweeps.begin(MARK, NONE, false, A, true)).isEmpty();
     }
 
     @Test
