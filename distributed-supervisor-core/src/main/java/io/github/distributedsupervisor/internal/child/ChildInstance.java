@@ -56,6 +56,12 @@ final class ChildInstance {
         this.owner = newOwner;
     }
 
+    void reportBusy() {
+        if (owner != null) { // a process can be woken before its start
+            owner.busy(process);
+        }
+    }
+
     private ProcessOwner owner() {
         return Objects.requireNonNull(owner);
     }

@@ -40,8 +40,10 @@ public final class ChildProcess implements RunningChild {
     private final Object threadLock = new Object();
     private @Nullable Thread thread;
     private @Nullable CompletableFuture<@Nullable Void> idle;
-    /** Counts the steps of this child. Written only by the thread that runs the child. */
-    private volatile int steps;
+    /** Whether the owner is told about the next turn. Guarded by the thread lock. */
+    private boolean reportsTurn;
+    /** Counts the steps of this child. Never 0. Written only by the thread that runs the child. */
+    private volatile int steps = 1;
 
     private volatile boolean open;
     private volatile boolean over;
@@ -120,6 +122,7 @@ public final class ChildProcess implements RunningChild {
         };
         start = order;
         order(order);
+        owner.busy(this);
     }
 
     @Override
@@ -215,6 +218,7 @@ public final class ChildProcess implements RunningChild {
     @Override
     public int currentStep() {
         synchronized (threadLock) {
+            reportsTurn = true;
             return thread != null || mustWait() ? steps : 0;
         }
     }
@@ -306,11 +310,17 @@ public final class ChildProcess implements RunningChild {
     }
 
     private void turn() {
+        boolean reports;
         synchronized (threadLock) {
             thread = Thread.currentThread();
+            reports = reportsTurn;
+            reportsTurn = false;
         }
         late = over;
         try {
+            if (reports) {
+                instance.reportBusy();
+            }
             LogContext log = new LogContext(services.name(), name, incarnation);
             for (int i = 0; (i < MESSAGES_PER_TURN || over) && step(log); i++) {
                 Thread.interrupted();

@@ -63,4 +63,8 @@ public final class FailureText {
     private static String cut(String text, int longest) {
         return text.length() <= longest ? text : text.substring(0, longest) + "...";
     }
+
+    public static ChildFailure withoutStack(ChildFailure failure) {
+        return new ChildFailure(failure.at(), failure.incarnation(), failure.type(), failure.message(), "");
+    }
 }

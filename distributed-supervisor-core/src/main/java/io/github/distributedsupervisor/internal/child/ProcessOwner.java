@@ -9,6 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** Receives the events of a child process. Called on the child's thread, except where noted; must not block. */
 public interface ProcessOwner {
 
+    /**
+     * The process has work: its start, or the first after a call of {@link RunningChild#currentStep}. Called on any
+     * thread.
+     */
+    void busy(RunningChild process);
+
     /** {@code onStart} has returned. The process handles no messages before {@link RunningChild#open}. */
     void started(RunningChild process);
 

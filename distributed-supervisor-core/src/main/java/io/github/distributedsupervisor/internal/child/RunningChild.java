@@ -93,7 +93,8 @@ public interface RunningChild {
 
     /**
      * The number of the current step; 0 when the child is idle. A step is one order, timer or message. It lasts until
-     * the next message can be handled, so also while the child waits for its own answer. Can be called on any thread.
+     * the next message can be handled, so also while the child waits for its own answer. After this call, the next
+     * work of the child is reported to {@link ProcessOwner#busy}. Can be called on any thread.
      */
     int currentStep();
 

@@ -176,7 +176,7 @@ public class ChildHost implements ProcessOwner {
         long now = time.millis();
         if (now - stuckLookedForMillis >= StuckChildren.LONG_MILLIS / 6) {
             stuckLookedForMillis = now;
-            stuck.look(children.values(), now);
+            stuck.look(children::get, now);
         }
     }
 
@@ -313,6 +313,11 @@ public class ChildHost implements ProcessOwner {
     }
 
     @Override
+    public void busy(RunningChild process) {
+        stuck.watch(process.name());
+    }
+
+    @Override
     public void started(RunningChild process) {
         onControl(
                 process,
@@ -342,9 +347,7 @@ public class ChildHost implements ProcessOwner {
             }
             if (thrown instanceof ChildDeclinedException) {
                 LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
-                ChildFailure withoutStack =
-                        new ChildFailure(failure.at(), failure.incarnation(), failure.type(), failure.message(), "");
-                removeForGood(child, withoutStack, NodeReply.declined(failure.message()));
+                removeForGood(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
             } else if (child.record.established()
                     && (child.record.spec().restart() != Restart.TEMPORARY
                             || thrown instanceof ChildStateUnreadableException)) { // its state must be kept

@@ -2,17 +2,22 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.support.LogText;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds children of this node that have been busy with one message or method for a long time. Such a child handles no
- * other messages and can neither start nor stop. Its expired messages are removed here. The check runs only from
- * time to time and does not slow the children down. One thread at a time.
+ * other messages and can neither start nor stop. Its expired messages are removed here. The check visits only
+ * the children that had work since the last one. One thread at a time.
  */
 final class StuckChildren {
 
@@ -20,16 +25,32 @@ final class StuckChildren {
 
     private static final Logger LOG = LoggerFactory.getLogger(StuckChildren.class);
 
+    private final Queue<String> watched = new ConcurrentLinkedQueue<>();
+    /** The children to visit. They stay here when a check fails, because they are not reported again. */
+    private Set<String> names = new HashSet<>();
+
     private Map<String, Seen> seen = Map.of();
     private volatile int count;
 
     /** The step in which a child was seen, and since when. */
     private record Seen(RunningChild process, int step, long sinceMillis, boolean told) {}
 
-    void look(Collection<HostedChild> children, long nowMillis) {
+    /** Includes a child in the next check. Any thread. */
+    void watch(String name) {
+        watched.add(name);
+    }
+
+    void look(Function<String, @Nullable HostedChild> children, long nowMillis) {
+        for (String name = watched.poll(); name != null; name = watched.poll()) {
+            names.add(name);
+        }
         Map<String, Seen> now = new HashMap<>();
         int stuck = 0;
-        for (HostedChild child : children) {
+        for (String name : names) {
+            HostedChild child = children.apply(name);
+            if (child == null) {
+                continue;
+            }
             RunningChild process = child.process;
             int step = process.currentStep();
             if (step == 0) {
@@ -47,6 +68,7 @@ final class StuckChildren {
             }
             now.put(child.name, current);
         }
+        names = new HashSet<>(now.keySet());
         seen = now;
         count = stuck;
     }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public class QuietOwner implements ProcessOwner {
 
     @Override
+    public void busy(RunningChild process) {}
+
+    @Override
     public void started(RunningChild process) {
         process.open();
     }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.host;
 
 import static io.github.distributedsupervisor.internal.host.StuckChildren.LONG_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -42,8 +43,8 @@ class StuckChildrenTest {
     private final CountDownLatch gate = new CountDownLatch(1);
     private final CountDownLatch secondGate = new CountDownLatch(1);
     private final CountDownLatch started = new CountDownLatch(1);
-    private final HostedChild child = start();
     private final StuckChildren stuck = new StuckChildren();
+    private final HostedChild child = start();
 
     @AfterEach
     void stop() {
@@ -79,6 +80,11 @@ class StuckChildrenTest {
 
     private final class Owner extends QuietOwner {
         @Override
+        public void busy(RunningChild process) {
+            stuck.watch(process.name());
+        }
+
+        @Override
         public void started(RunningChild process) {
             super.started(process);
             started.countDown();
@@ -86,7 +92,7 @@ class StuckChildrenTest {
     }
 
     private int countAt(long millis) {
-        stuck.look(List.of(child), millis);
+        stuck.look(name -> child, millis);
         return stuck.count();
     }
 
@@ -130,6 +136,17 @@ class StuckChildrenTest {
         countAt(0);
         child.process.wake(); // as another message does
         assertThat(countAt(LONG_MILLIS)).isOne();
+    }
+
+    @Test
+    void idleChildIsNotVisitedAgain() throws Exception {
+        gate.countDown();
+        started.await();
+
+        await().untilAsserted(() -> {
+            countAt(0);
+            stuck.look(name -> fail("visited " + name), 0);
+        });
     }
 
     @Test
