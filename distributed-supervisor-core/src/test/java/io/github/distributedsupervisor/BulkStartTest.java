@@ -8,10 +8,12 @@ import com.hazelcast.internal.util.ConcurrencyUtil;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.transport.WatchedRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BulkStartTest {
 
@@ -54,6 +58,31 @@ class BulkStartTest {
                 .allSatisfy(result -> assertThat(result.ref().name()).isEqualTo(result.name()));
         assertThat(names).allMatch(name -> CounterChild.LIVE.get(name).get() == 1);
         assertThat(CounterChild.EVER_TWO).isEmpty();
+    }
+
+    @ParameterizedTest(name = "the other node has an older version: {0}")
+    @ValueSource(booleans = {false, true})
+    void startsForAnotherNodeShareOneRequest(boolean older) {
+        try (TestCluster watched = TestCluster.of(2)) {
+            List<Integer> batches = new CopyOnWriteArrayList<>();
+            WatchedRequests.watch(
+                    watched.nodes.get(1).hazelcast(),
+                    request -> request.starts().isEmpty()
+                            || (batches.add(request.starts().size()) && !older));
+            List<ChildSpec> specs = await().until(
+                            () -> IntStream.range(0, 2_000)
+                                    .mapToObj(i -> "far-" + i)
+                                    .filter(name -> !watched.first().isMine(name))
+                                    .limit(100)
+                                    .map(ChildSpec.of(CounterChild.class)::name)
+                                    .toList(),
+                            found -> found.size() == 100);
+
+            assertThat(watched.first().startChildren(specs)).allMatch(StartResult::started);
+
+            assertThat(batches).containsExactly(100);
+            assertThat(CounterChild.EVER_TWO).isEmpty();
+        }
     }
 
     /** With two processors or fewer, that executor creates a thread for each task, which costs more than the start. */
@@ -123,6 +152,20 @@ class BulkStartTest {
                     .hasSize(300)
                     .allSatisfy(result -> assertThat(result.failure()).isInstanceOf(IllegalStateException.class));
         } finally {
+            HesitantChild.released.countDown();
+        }
+    }
+
+    @Test
+    void hangingStartIsCountedAsStuck() {
+        HesitantChild.released = new CountDownLatch(1);
+        try (TestCluster alone = TestCluster.of(1, builder -> builder.childType(HesitantChild.class))) {
+            alone.first().startChildrenAsync(List.of(ChildSpec.of(HesitantChild.class)));
+
+            await().until(() -> {
+                alone.setClocksForward(10_000);
+                return alone.first().statistics().stuckChildren() == 1;
+            });
             HesitantChild.released.countDown();
         }
     }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.BulkStartTest.HesitantChild;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -15,6 +16,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +43,7 @@ class RepeatedRequestsTest {
 
     @BeforeAll
     static void startTwoNodes() {
-        cluster = TestCluster.of(2, builder -> builder.store(STORE));
+        cluster = TestCluster.of(2, builder -> builder.store(STORE).childType(HesitantChild.class));
         supervisor = cluster.first();
         asker = new HazelcastTransport(cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE);
     }
@@ -67,6 +69,11 @@ class RepeatedRequestsTest {
         assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.OK);
     }
 
+    private static NodeRequest startOf(String type, String name) {
+        return NodeRequest.start(
+                new StoredSpec(type, name, NO_ARGUMENTS, Restart.PERMANENT, Shutdown.infinity()), UUID.randomUUID());
+    }
+
     private static NodeRequest terminate(String name, UUID id) {
         return NodeRequest.about(NodeRequest.Kind.TERMINATE, name, 0, id);
     }
@@ -74,14 +81,43 @@ class RepeatedRequestsTest {
     @Test
     void repeatedStartOfDecliningChildIsDeclinedAgain() throws Exception {
         String name = TestCluster.nameWhere("ledger-", prefix -> supervisor.isMine(prefix + "-declines")) + "-declines";
-        StoredSpec spec = new StoredSpec("ledger", name, NO_ARGUMENTS, Restart.PERMANENT, Shutdown.infinity());
-        NodeRequest start = NodeRequest.start(spec, UUID.randomUUID());
+        NodeRequest start = startOf("ledger", name);
         assertThat(answer(start)).isEqualTo(NodeReply.Status.DECLINED);
 
         assertThat(send(start).get(10, TimeUnit.SECONDS)).isEqualTo(NodeReply.declined("not today"));
 
         start(name, UUID.randomUUID());
         assertThat(answer(start)).isEqualTo(NodeReply.Status.DECLINED);
+    }
+
+    @Test
+    void repeatedFailedStartFailsDespiteLaterChild() {
+        String name = TestCluster.nameWhere("replaced-", supervisor::isMine);
+        StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
+        NodeRequest failing = NodeRequest.start(spec, UUID.randomUUID());
+        assertThat(answer(failing)).isEqualTo(NodeReply.Status.FAILED);
+
+        start(name, UUID.randomUUID());
+
+        assertThat(answer(failing)).isEqualTo(NodeReply.Status.FAILED);
+    }
+
+    @Test
+    void slowChildOfBatchIsAnsweredWhenRepeated() throws Exception {
+        HesitantChild.released = new CountDownLatch(1);
+        NodeRequest slow = startOf("hesitant", TestCluster.nameWhere("slow-", supervisor::isMine));
+        NodeRequest fast = startOf("counter", TestCluster.nameWhere("fast-", supervisor::isMine));
+        try {
+            await().untilAsserted(() -> assertThat(send(NodeRequest.startMany(List.of(slow, fast)))
+                            .get(10, TimeUnit.SECONDS)
+                            .answers())
+                    .extracting(NodeReply::status)
+                    .containsExactly(NodeReply.Status.RETRY, NodeReply.Status.OK));
+        } finally {
+            HesitantChild.released.countDown();
+        }
+
+        assertThat(answer(slow)).isEqualTo(NodeReply.Status.OK);
     }
 
     @Test

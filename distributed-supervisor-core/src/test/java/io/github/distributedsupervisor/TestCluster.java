@@ -289,10 +289,14 @@ public final class TestCluster implements AutoCloseable {
                         && alive.contains(child.node().id()));
     }
 
+    void setClocksForward(long millis) {
+        aheadMillis.addAndGet(millis);
+    }
+
     /** Sets all clocks forward, so that no running child is suspected when its node crashes. */
     void letChildrenRunWell() {
         await().until(this::allRunning);
-        aheadMillis.addAndGet(3 * PoisonSuspicion.WELL_MILLIS);
+        setClocksForward(3 * PoisonSuspicion.WELL_MILLIS);
         // if a node dies before it asks for its lease again, its death is dated before the clocks were set forward
         await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
     }

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts many children, but only a limited number at a time. When one has started or failed, the next one begins. The
- * limit grows while starts are fast, because more records are then written together (decision 62).
+ * Starts many children, but only a limited number at a time. When a quarter of them has ended, the next ones begin
+ * together. The limit grows while starts are fast, because more records are then written together (decision 62).
  */
 final class BulkStart {
 
@@ -34,6 +34,7 @@ final class BulkStart {
 
     private final List<ChildSpec> specs;
     private final Function<ChildSpec, CompletableFuture<ChildRef>> start;
+    private final Runnable flush;
     private final Executor executor;
     private final Time time;
     private final long fastMillis;
@@ -53,6 +54,7 @@ final class BulkStart {
      * @param specs the children; each spec must have a name
      * @param partitionOf the partition of a name. The children of a partition start together, because their records are
      *     then written together
+     * @param flush sends the starts that begin together. It never runs at the same time as {@code start}
      * @param executor handles the result of each start
      * @param timeout the time limit of one start
      */
@@ -60,11 +62,13 @@ final class BulkStart {
             List<ChildSpec> specs,
             ToIntFunction<String> partitionOf,
             Function<ChildSpec, CompletableFuture<ChildRef>> start,
+            Runnable flush,
             Executor executor,
             Time time,
             Duration timeout) {
         this.specs = specs;
         this.start = start;
+        this.flush = flush;
         this.executor = executor;
         this.time = time;
         this.fastMillis = Math.min(FAST_MILLIS, timeout.toMillis() / 10);
@@ -102,8 +106,13 @@ final class BulkStart {
             return;
         }
         do {
-            while (next.get() < order.length && underWay.get() < limit.get() && start(order[next.get()])) {
-                next.incrementAndGet();
+            int room = limit.get() - underWay.get();
+            if (room >= limit.get() / 4) {
+                int end = Math.min(order.length, next.get() + room);
+                while (next.get() < end && start(order[next.get()])) {
+                    next.incrementAndGet();
+                }
+                flush.run();
             }
         } while (wanted.decrementAndGet() > 0);
     }

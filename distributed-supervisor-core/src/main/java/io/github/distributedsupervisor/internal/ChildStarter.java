@@ -60,23 +60,27 @@ final class ChildStarter {
 
     /** @param completer completes the future */
     CompletableFuture<ChildRef> start(ChildSpec spec, Executor completer) {
-        return start(named(spec), false, completer);
+        return start(named(spec), false, coordinators::send, completer);
     }
 
     /** Returns a reference to the child with this name. Starts the child if there is none. */
     CompletableFuture<ChildRef> getOrStart(ChildSpec spec, Executor completer) {
         String name = spec.name().orElseThrow();
         // a child of this node needs no request; it may end at this moment, but it could also end after a reply
-        return runsHere.test(name) ? CompletableFuture.completedFuture(refs.apply(name)) : start(spec, true, completer);
+        return runsHere.test(name)
+                ? CompletableFuture.completedFuture(refs.apply(name))
+                : start(spec, true, coordinators::send, completer);
     }
 
     CompletableFuture<List<StartResult>> startAll(Collection<ChildSpec> specs, Executor completer) {
         coordinators.requireOpen();
         List<ChildSpec> named = specs.stream().map(ChildStarter::named).toList();
+        StartBatches batches = new StartBatches(coordinators::send);
         return new BulkStart(
                         named,
                         coordinators::partitionOf,
-                        spec -> start(spec, Runnable::run),
+                        spec -> start(spec, false, batches::add, Runnable::run),
+                        batches::flush,
                         completer,
                         Time.SYSTEM,
                         timeout)
@@ -87,7 +91,8 @@ final class ChildStarter {
         return spec.name().isPresent() ? spec : spec.name(UUID.randomUUID().toString());
     }
 
-    private CompletableFuture<ChildRef> start(ChildSpec spec, boolean orGet, Executor completer) {
+    private CompletableFuture<ChildRef> start(
+            ChildSpec spec, boolean orGet, CoordinatorClient.Sender remote, Executor completer) {
         ChildRef ref = refs.apply(spec.name().orElseThrow());
         StoredSpec stored = types.stored(spec, ref.name());
         CompletableFuture<ChildRef> started = new CompletableFuture<>();
@@ -100,7 +105,7 @@ final class ChildStarter {
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
         coordinators
-                .ask(NodeRequest.start(stored, UUID.randomUUID()), timeout)
+                .ask(NodeRequest.start(stored, UUID.randomUUID()), timeout, remote)
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             starting.release(size);

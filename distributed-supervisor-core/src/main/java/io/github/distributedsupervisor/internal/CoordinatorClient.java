@@ -39,6 +39,11 @@ final class CoordinatorClient {
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
+    /** Sends a request once to a node. */
+    interface Sender {
+        CompletableFuture<NodeReply> send(String node, NodeRequest request);
+    }
+
     /** @param local answers the requests that this node sends to itself */
     CoordinatorClient(
             NodeDirectory directory,
@@ -53,9 +58,14 @@ final class CoordinatorClient {
 
     /** Sends a request. Completes with the final reply, which is never RETRY, or fails when the time is over. */
     CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout) {
+        return ask(request, timeout, this::send);
+    }
+
+    /** @param remote sends the first attempt, on the calling thread, if the coordinator is another node */
+    CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout, Sender remote) {
         CompletableFuture<NodeReply> result = untilClosed(new CompletableFuture<>());
         if (!result.isDone()) {
-            attemptSafely(request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
+            attemptSafely(remote, request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
         }
         return result;
     }
@@ -81,14 +91,16 @@ final class CoordinatorClient {
         }
     }
 
-    private void attempt(NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private void attempt(
+            Sender remote, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         String coordinator = directory.coordinatorOf(request.name());
         if (coordinator == null) {
             String why = directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children";
             again(request, deadline, pause, result, why);
             return;
         }
-        CompletableFuture<NodeReply> answer = send(coordinator, request);
+        CompletableFuture<NodeReply> answer =
+                coordinator.equals(directory.self()) ? send(coordinator, request) : remote.send(coordinator, request);
         long left = Math.max(1, deadline - Time.SYSTEM.millis());
         answer.orTimeout(left, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
@@ -137,7 +149,8 @@ final class CoordinatorClient {
         try {
             threads.scheduler()
                     .schedule(
-                            () -> attemptSafely(request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
+                            () -> attemptSafely(
+                                    this::send, request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
                             pause,
                             TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -152,9 +165,10 @@ final class CoordinatorClient {
     }
 
     /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
-    private void attemptSafely(NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private void attemptSafely(
+            Sender remote, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         try {
-            attempt(request, deadline, pause, result);
+            attempt(remote, request, deadline, pause, result);
         } catch (Throwable e) {
             result.completeExceptionally(e);
         }

@@ -60,7 +60,7 @@ class BulkStartLimitTest {
                 return now.toNanos();
             }
         };
-        return new BulkStart(specs(count), partitionOf, start, executor, time, Duration.ofSeconds(30)).run();
+        return new BulkStart(specs(count), partitionOf, start, () -> {}, executor, time, Duration.ofSeconds(30)).run();
     }
 
     private CompletableFuture<ChildRef> begin(ChildSpec spec) {
@@ -93,15 +93,28 @@ class BulkStartLimitTest {
         CompletableFuture<List<StartResult>> done = run(4_200, name -> 0, this::begin, continuations::add);
 
         assertThat(Stream.of(FAST, FAST, FAST, FAST, SLOW, SLOW, SLOW).map(this::endAfter))
-                .containsExactly(256, 512, 1_024, 1_024, 1_024, 256, 104);
+                .containsExactly(256, 490, 954, 1_024, 1_024, 256, 196);
         assertThat(done.join()).hasSize(4_200);
+    }
+
+    @Test
+    void nextStartsBeginWhenQuarterHasEnded() {
+        run(1_000, name -> 0, this::begin, Runnable::run);
+        now = SLOW;
+
+        for (int i = 0; i < 63; i++) {
+            underWay.remove().complete(STARTED);
+        }
+        assertThat(underWay).hasSize(193);
+        underWay.remove().complete(STARTED);
+        assertThat(underWay).hasSize(256);
     }
 
     @Test
     void fastFailuresKeepTheFirstLimit() {
         run(1_000, name -> 0, this::begin, continuations::add);
 
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < 512; i++) {
             underWay.remove().completeExceptionally(new IllegalStateException("as told"));
             goOn();
         }

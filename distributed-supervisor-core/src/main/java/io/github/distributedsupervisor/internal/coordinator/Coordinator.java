@@ -173,6 +173,14 @@ public final class Coordinator {
         }
     }
 
+    /** The answer to the start request of a child whose tombstone is replaced. */
+    private static NodeReply lastAnswer(ChildRecord tombstone) {
+        ChildFailure failure = tombstone.history().lastFailure();
+        return tombstone.failedToStart() && failure != null
+                ? NodeReply.failed(FailureText.withoutStack(failure))
+                : okUnlessDeclined(tombstone, 0);
+    }
+
     private static NodeReply okUnlessDeclined(ChildRecord record, long incarnation) {
         String why = record.whyDeclined();
         return why == null ? NodeReply.ok(incarnation) : NodeReply.declined(why);
@@ -202,8 +210,8 @@ public final class Coordinator {
         records.create(previous, created, condition, failed, outcome -> {
             ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
             creationEnded(spec.name(), null);
-            if (outcome.applied() && previous != null && !previous.failedToStart()) {
-                answers.put(previous.startId(), okUnlessDeclined(previous, 0));
+            if (outcome.applied() && previous != null) {
+                answers.put(previous.startId(), lastAnswer(previous));
             }
             if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
                 replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members

@@ -2,9 +2,14 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +21,9 @@ import org.slf4j.LoggerFactory;
 public final class OpenRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenRequests.class);
+
+    /** How long the first answer of a batch waits for the others. */
+    private static final long BATCH_MILLIS = 100;
 
     private final Threads threads;
     private final Set<Open> open = ConcurrentHashMap.newKeySet();
@@ -60,6 +68,30 @@ public final class OpenRequests {
                 request.accept(asked);
             }
         });
+    }
+
+    /**
+     * Handles several requests, and replies once with all answers. A request that takes much longer than the first
+     * one is answered with RETRY, so that it does not delay the others. It continues nevertheless.
+     */
+    void runAll(
+            List<NodeRequest> requests,
+            BiConsumer<NodeRequest, Consumer<NodeReply>> handler,
+            Consumer<NodeReply> replyTo) {
+        List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
+        for (NodeRequest request : requests) {
+            CompletableFuture<NodeReply> answer = new CompletableFuture<>();
+            answers.add(answer);
+            handler.accept(request, answer::complete);
+        }
+        CompletableFuture<?>[] all = answers.toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.anyOf(all)
+                .thenComposeAsync(first -> threads.within(BATCH_MILLIS, CompletableFuture.allOf(all)), Runnable::run)
+                .whenCompleteAsync(
+                        (inTime, failure) -> replyTo.accept(NodeReply.many(answers.stream()
+                                .map(answer -> answer.getNow(NodeReply.RETRY))
+                                .toList())),
+                        Runnable::run);
     }
 
     /**

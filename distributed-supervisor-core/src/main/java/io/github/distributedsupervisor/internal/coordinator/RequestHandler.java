@@ -67,6 +67,7 @@ public record RequestHandler(
      */
     private boolean answerAtOnce(NodeRequest request, Consumer<NodeReply> replyTo) {
         switch (request.kind()) {
+            case START_MANY -> open.runAll(request.starts(), this::control, replyTo);
             case LEASE -> confirmLease(Objects.requireNonNull(request.announcement()), replyTo);
             case RELAY_LEASE -> relay.relay(request, replyTo);
             case BULLETIN -> replyTo.accept(relay.confirm(request));
@@ -164,7 +165,8 @@ public record RequestHandler(
                         replyTo);
             case DRAIN -> drain.accept(replyTo);
             case UNDRAIN -> undrain.accept(replyTo);
-            case LEASE,
+            case START_MANY,
+                    LEASE,
                     RELAY_LEASE,
                     BULLETIN,
                     ASK_TAKEOVER,

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.ChildFailure;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the exception of a child that did not start
  * @param incarnations incarnations by the names of children; other numbers in answers to COUNT, INSPECT and IF_LOST
  * @param announcement the state of the node that replies
+ * @param answers with the status MANY the answer to each start, in the order of the request
  */
 public record NodeReply(
         Status status,
@@ -22,7 +24,19 @@ public record NodeReply(
         @Nullable String text,
         @Nullable ChildFailure failure,
         Map<String, Long> incarnations,
-        @Nullable Announcement announcement) {
+        @Nullable Announcement announcement,
+        List<NodeReply> answers) {
+
+    /** Without further answers. */
+    NodeReply(
+            Status status,
+            long number,
+            @Nullable String text,
+            @Nullable ChildFailure failure,
+            Map<String, Long> incarnations,
+            @Nullable Announcement announcement) {
+        this(status, number, text, failure, incarnations, announcement, List.of());
+    }
 
     /** The result of a request. Sent by ordinal: add new values only at the end. */
     public enum Status {
@@ -39,7 +53,9 @@ public record NodeReply(
         /** The child declined to start. The text says why. */
         DECLINED,
         /** The nodes have different versions, and one could not read the request or the reply. The text says which. */
-        NOT_UNDERSTOOD
+        NOT_UNDERSTOOD,
+        /** The answer to START_MANY. */
+        MANY
     }
 
     public static final NodeReply NONE = of(Status.NONE);
@@ -51,6 +67,10 @@ public record NodeReply(
 
     public static NodeReply ok(long incarnation) {
         return new NodeReply(Status.OK, incarnation, null, null, Map.of(), null);
+    }
+
+    public static NodeReply many(List<NodeReply> answers) {
+        return new NodeReply(Status.MANY, 0, null, null, Map.of(), null, answers);
     }
 
     public static NodeReply taken(long incarnation) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param listing the children to list
  * @param states in MERGE_STATE the last state of the stopped instance, then, if known, the state that both instances
  *     started from
+ * @param starts in START_MANY the requests of the kind START
  */
 public record NodeRequest(
         Kind kind,
@@ -39,9 +40,10 @@ public record NodeRequest(
         Map<String, Long> numbers,
         @Nullable Announcement announcement,
         @Nullable Listing listing,
-        List<byte[]> states) {
+        List<byte[]> states,
+        List<NodeRequest> starts) {
 
-    /** Without a listing and states. */
+    /** Without a listing, states and starts. */
     public NodeRequest(
             Kind kind,
             String name,
@@ -51,7 +53,7 @@ public record NodeRequest(
             @Nullable StoredSpec spec,
             Map<String, Long> numbers,
             @Nullable Announcement announcement) {
-        this(kind, name, number, node, id, spec, numbers, announcement, null, List.of());
+        this(kind, name, number, node, id, spec, numbers, announcement, null, List.of(), List.of());
     }
 
     /** The kind of a request. Sent by ordinal: add new values only at the end. */
@@ -124,7 +126,9 @@ public record NodeRequest(
         /** To the relay of a large cluster: put my LEASE request into your next BULLETIN. */
         RELAY_LEASE,
         /** To all, from the relay: these nodes ask for their leases. */
-        BULLETIN
+        BULLETIN,
+        /** To a coordinator: handle each of {@code starts}. Answer RETRY for those that take longer than the others. */
+        START_MANY
     }
 
     public static NodeRequest about(Kind kind, String name, long number) {
@@ -150,6 +154,10 @@ public record NodeRequest(
 
     public static NodeRequest start(StoredSpec spec, UUID id) {
         return new NodeRequest(Kind.START, spec.name(), 0, null, id, spec, Map.of(), null);
+    }
+
+    public static NodeRequest startMany(List<NodeRequest> starts) {
+        return new NodeRequest(Kind.START_MANY, "", 0, null, null, null, Map.of(), null, null, List.of(), starts);
     }
 
     /**
@@ -182,7 +190,7 @@ public record NodeRequest(
     }
 
     public static NodeRequest list(Listing listing) {
-        return new NodeRequest(Kind.LIST, "", 0, null, null, null, Map.of(), null, listing, List.of());
+        return new NodeRequest(Kind.LIST, "", 0, null, null, null, Map.of(), null, listing, List.of(), List.of());
     }
 
     public static NodeRequest compare(String coordinator, Map<String, Long> incarnations) {
@@ -216,7 +224,7 @@ public record NodeRequest(
 
     public static NodeRequest mergeState(String name, byte[] state, byte @Nullable [] common) {
         List<byte[]> states = common == null ? List.of(state) : List.of(state, common);
-        return new NodeRequest(Kind.MERGE_STATE, name, 0, null, null, null, Map.of(), null, null, states);
+        return new NodeRequest(Kind.MERGE_STATE, name, 0, null, null, null, Map.of(), null, null, states, List.of());
     }
 
     public static NodeRequest terminating(Announcement announcement, String reason, Map<String, ChildStatus> children) {

@@ -58,6 +58,11 @@ final class NodeRequestOperation extends SupervisorOperation {
         for (byte[] state : r.states()) {
             out.writeByteArray(state);
         }
+        out.writeInt(r.starts().size());
+        for (NodeRequest start : r.starts()) {
+            WireFormat.writeNested(out, start.spec(), SpecFormat::write);
+            out.writeString(String.valueOf(start.id()));
+        }
     }
 
     @Override
@@ -88,7 +93,17 @@ final class NodeRequestOperation extends SupervisorOperation {
                 WireFormat.readNumbers(in),
                 WireFormat.readNested(in, WireFormat::readAnnouncement),
                 WireFormat.readNested(in, WireFormat::readListing),
-                readStates(in));
+                readStates(in),
+                kind == NodeRequest.Kind.START_MANY ? readStarts(in) : List.of()); // an older version ends before them
+    }
+
+    private static List<NodeRequest> readStarts(ObjectDataInput in) throws IOException {
+        List<NodeRequest> starts = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            StoredSpec spec = Objects.requireNonNull(WireFormat.readNested(in, SpecFormat::read));
+            starts.add(NodeRequest.start(spec, UUID.fromString(Objects.requireNonNull(in.readString()))));
+        }
+        return starts;
     }
 
     private static List<byte[]> readStates(ObjectDataInput in) throws IOException {

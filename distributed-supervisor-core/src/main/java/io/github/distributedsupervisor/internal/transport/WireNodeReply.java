@@ -6,6 +6,8 @@ import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,14 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
 
     @Override
     public void writeData(ObjectDataOutput out) throws IOException {
-        NodeReply r = reply();
+        writeReply(reply(), out);
+        out.writeInt(reply().answers().size());
+        for (NodeReply answer : reply().answers()) {
+            WireFormat.writeNested(out, answer, WireNodeReply::writeReply);
+        }
+    }
+
+    private static void writeReply(NodeReply r, ObjectDataOutput out) throws IOException {
         out.writeByte(r.status().ordinal());
         out.writeLong(r.number());
         out.writeString(r.text());
@@ -38,11 +47,20 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
     @Override
     public void readData(ObjectDataInput in) {
         try {
-            reply = readReply(in);
+            NodeReply first = readReply(in);
+            reply = first.status() == NodeReply.Status.MANY ? NodeReply.many(readAnswers(in)) : first;
         } catch (IOException
                 | RuntimeException e) { // from a newer version; if this were thrown, the caller would get no answer
             reply = NodeReply.notUnderstood("this node cannot read its answer (" + FailureText.summaryOf(e) + ")");
         }
+    }
+
+    private static List<NodeReply> readAnswers(ObjectDataInput in) throws IOException {
+        List<NodeReply> answers = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            answers.add(Objects.requireNonNull(WireFormat.readNested(in, WireNodeReply::readReply)));
+        }
+        return answers;
     }
 
     private static NodeReply readReply(ObjectDataInput in) throws IOException {
