@@ -95,7 +95,9 @@ class ContainmentTest {
 
         Setting(Neighbour neighbour) {
             cluster = new TestCluster(builder -> {
-                builder.childType(MischievousChild.class).startTimeout(Duration.ofSeconds(5));
+                // a start may wait at the hanging node until that node notices the hang, which takes over 5 s
+                builder.childType(MischievousChild.class)
+                        .startTimeout(Duration.ofSeconds(neighbour == Neighbour.PEER ? 10 : 5));
                 if (neighbour == Neighbour.LISTENER) {
                     builder.listener(new SupervisorListener() {
                         @Override
