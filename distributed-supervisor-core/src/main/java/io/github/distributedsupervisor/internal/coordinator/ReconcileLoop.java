@@ -43,8 +43,8 @@ public final class ReconcileLoop {
     /** Longer than the time that a store has to save a new child before its start fails. */
     private static final long OVERDUE_STORED_MILLIS = 15_000;
 
-    /** If no step has begun for so long, the pass was aborted. Longer than a read and what follows it. */
-    private static final long LONGEST_MILLIS = 4 * PassReads.READ_MILLIS;
+    /** A pass was aborted if it has no step for the time of a read and for so many more sweeps. */
+    private static final int GRACE_SWEEPS = 3;
 
     private static final long GATHER_MILLIS = 10;
     private static final long RETRY_MILLIS = 100;
@@ -73,8 +73,8 @@ public final class ReconcileLoop {
     private volatile boolean news = true;
     private boolean sweep;
     private boolean underWay;
-    /** When the last step of the pass began. */
-    private long stepMillis;
+    /** Counts sweeps instead of time, so that a slow step or a pause does not let a second pass begin. */
+    private int sweepsSinceStep;
 
     private long plannedMillis = Long.MAX_VALUE;
 
@@ -152,7 +152,9 @@ public final class ReconcileLoop {
         try {
             sweep = true;
             woken.set(true);
-            if (time.millis() - stepMillis > LONGEST_MILLIS) {
+            long sweepsPerRead =
+                    PassReads.READ_MILLIS / settings.sweepInterval().toMillis();
+            if (++sweepsSinceStep > sweepsPerRead + GRACE_SWEEPS) {
                 underWay = false; // the last pass was aborted, for example because there was no memory
             }
             pass();
@@ -216,7 +218,7 @@ public final class ReconcileLoop {
      * would not take over children any more.
      */
     private void step(Runnable action) {
-        stepMillis = time.millis();
+        sweepsSinceStep = 0;
         try {
             action.run();
         } catch (RuntimeException e) {

@@ -19,6 +19,7 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
     private final Simulation simulation;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private boolean awake;
+    private boolean refusesNext;
 
     SimulatedThread(SimulatedNode node, Simulation simulation) {
         this.node = node;
@@ -27,8 +28,22 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
 
     @Override
     public void execute(Runnable task) {
+        if (refusesNext) {
+            refusesNext = false;
+            throw new OutOfMemoryError("simulated");
+        }
         tasks.add(task);
         wake(0);
+    }
+
+    void refuseNextTask() {
+        refusesNext = true;
+    }
+
+    /** Runs no task for this time, as if its last task took so long. */
+    void stall(long millis) {
+        awake = true;
+        simulation.after(millis, this::run);
     }
 
     /** Runs the waiting tasks after a delay. */

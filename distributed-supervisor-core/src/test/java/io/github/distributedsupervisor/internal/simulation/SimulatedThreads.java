@@ -16,6 +16,7 @@ final class SimulatedThreads implements Threads {
     private final SimulatedThread control;
     private final SimulatedThread timer;
     private final SimulatedThread others;
+    private SimulatedThread reconcile;
     private int reads;
     private long readMillis;
 
@@ -30,6 +31,10 @@ final class SimulatedThreads implements Threads {
     /** How often the passes of this process have read records. */
     int reads() {
         return reads;
+    }
+
+    SimulatedThread reconcile() {
+        return reconcile;
     }
 
     void slowDownReads(long millis) {
@@ -60,6 +65,9 @@ final class SimulatedThreads implements Threads {
     public SimulatedThread ownThread(String role) {
         SimulatedThread thread = new SimulatedThread(node, simulation);
         all.add(thread);
+        if (role.equals("reconcile")) {
+            reconcile = thread;
+        }
         return thread;
     }
 

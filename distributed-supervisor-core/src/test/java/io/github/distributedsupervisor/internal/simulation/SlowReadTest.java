@@ -43,6 +43,39 @@ class SlowReadTest {
     }
 
     @Test
+    void slowPassIsNotOverlappedByAnother() {
+        SimulatedThreads threads = beginSlowRead();
+        int before = threads.reads();
+
+        threads.reconcile().stall(20_000);
+        simulation.runFor(20_100);
+
+        assertThat(threads.reads() - before).as("reads under way").isOne();
+    }
+
+    @Test
+    void abortedPassIsFollowedByAnother() {
+        SimulatedThreads threads = beginSlowRead();
+        int before = threads.reads();
+
+        threads.reconcile().refuseNextTask();
+        simulation.runFor(3 * Simulation.SWEEP);
+        assertThat(threads.reads()).isEqualTo(before);
+
+        simulation.runFor(3 * Simulation.SWEEP);
+        assertThat(threads.reads()).isGreaterThan(before);
+    }
+
+    /** The answer comes after the next sweep is due. */
+    private SimulatedThreads beginSlowRead() {
+        SimulatedNode node = simulation.nodes().get(0);
+        node.threads().slowDownReads(Simulation.SWEEP - 100);
+        node.parts().loop.wake();
+        simulation.runFor(50);
+        return node.threads();
+    }
+
+    @Test
     void formerCoordinatorMovesNoChild() {
         SimulatedNode owner = simulation.grid.only().owner(Simulation.partitionOf(NAME));
         new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
