@@ -57,6 +57,7 @@ final class NodeCommands {
         return switch (words[0]) {
             case "start" -> start(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             case "status" -> status();
+            case "build" -> "released=" + (isReleased() ? 1 : 0);
             case "safe" -> "safe=" + (hazelcast.getPartitionService().isClusterSafe() ? 1 : 0);
             case "load" ->
                 load(
@@ -89,6 +90,11 @@ final class NodeCommands {
                 .limit(3)
                 .forEach(result -> LOG.error("{} did not start", result.name(), result.failure()));
         return "started=" + results.stream().filter(StartResult::started).count();
+    }
+
+    private static boolean isReleased() {
+        return String.valueOf(DistributedSupervisor.class.getResource("DistributedSupervisor.class"))
+                .contains("/.releases/");
     }
 
     private String status() {

@@ -47,7 +47,7 @@ class AllKilledIT {
             cluster.unloadAll();
             Verdict verdict = Verdict.of(cluster, ROUNDS, gap -> true, " back_max_ms=" + slowest / 1_000_000);
             verdict.assertOneInstanceOfEach();
-            assertThat(Duration.ofNanos(slowest)).isLessThanOrEqualTo(BACK_AFTER);
+            TimeLimits.check("until all children are back", Duration.ofNanos(slowest), BACK_AFTER);
             for (Map.Entry<String, Long> each : committed.entrySet()) {
                 assertThat(cluster.node(0).ask("count " + each.getKey()).get("count"))
                         .isGreaterThanOrEqualTo(each.getValue());

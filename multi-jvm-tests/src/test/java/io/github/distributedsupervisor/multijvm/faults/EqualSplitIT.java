@@ -48,7 +48,7 @@ class EqualSplitIT {
             assertThat(onOneSide(verdict.overlaps(), half.length)).isEmpty();
             assertThat(verdict.lost()).isEmpty();
             assertThat(verdict.several()).isEmpty();
-            assertThat(cluster.slowestHeal()).isLessThanOrEqualTo(Scenario.WHOLE_AGAIN);
+            TimeLimits.check("until the cluster is whole", cluster.slowestHeal(), Scenario.WHOLE_AGAIN);
             assertThat(cluster.referee().endedWithoutStop()).isEmpty();
         }
     }

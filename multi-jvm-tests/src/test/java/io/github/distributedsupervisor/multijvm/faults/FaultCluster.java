@@ -63,6 +63,9 @@ final class FaultCluster implements AutoCloseable {
             if (scenario.hazelcast != null) {
                 cluster.useHazelcast(scenario.hazelcast);
             }
+            if (scenario.release != null) {
+                cluster.useRelease(scenario.release);
+            }
             cluster.launchAll();
         } catch (Throwable e) {
             cluster.close();
@@ -120,7 +123,16 @@ final class FaultCluster implements AutoCloseable {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    void useHazelcastOfTheBuild() {
+    /** Nodes that are launched from now on use the core of a release, and its libraries. */
+    private void useRelease(Path jars) {
+        classPath = Stream.concat(
+                        Stream.of(jars.toAbsolutePath() + File.separator + "*"),
+                        Stream.of(classPathOfTheBuild().split(File.pathSeparator))
+                                .filter(each -> !each.contains("distributed-supervisor-core")))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    void useTheBuild() {
         classPath = classPathOfTheBuild();
     }
 
@@ -314,7 +326,7 @@ final class FaultCluster implements AutoCloseable {
     /** Repairs the network and waits at most 90 s until each node sees all nodes, and all children running. */
     void heal(FaultNetwork network) throws Exception {
         network.heal();
-        isWholeInTime(scenario.children);
+        assertThat(isWholeInTime(scenario.children)).as("the cluster is whole").isTrue();
     }
 
     /** Waits until each node sees all nodes, and this number of children running. Returns false after 90 s. */

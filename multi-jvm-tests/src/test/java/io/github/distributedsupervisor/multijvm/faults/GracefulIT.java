@@ -62,7 +62,7 @@ class GracefulIT {
         Verdict verdict = Verdict.of(cluster, rounds, gap -> true, "");
         verdict.assertOneInstanceOfEach();
         assertThat(verdict.gaps()).isNotEmpty().allMatch(Gap::graceful);
-        assertThat(verdict.gap(1)).isLessThanOrEqualTo(longestGap);
+        TimeLimits.check("longest gap", verdict.gap(1), longestGap);
         assertThat(verdict.answered()).isOne();
         assertThat(counts).isEqualTo(cluster.tally().acknowledged());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A child keeps its state and runs once when a node dies while it moves. 24 rounds test all steps and nodes. */
 class HandoffKillIT {
 
-    private static final int ROUNDS = Scenario.rounds(4);
+    private static final int ROUNDS = Integer.getInteger("faults.handoffs", Scenario.rounds(4));
     private static final int COMMITS = 3;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -37,7 +37,7 @@ class KillNineIT {
             Verdict verdict = Verdict.of(cluster, ROUNDS, gap -> true, "");
             verdict.assertOneInstanceOfEach();
             assertThat(verdict.gaps()).isNotEmpty();
-            assertThat(verdict.gap(1)).isLessThanOrEqualTo(BACK_AFTER);
+            TimeLimits.check("longest gap", verdict.gap(1), BACK_AFTER);
             assertThat(verdict.calls().get("ok")).isPositive();
         }
     }

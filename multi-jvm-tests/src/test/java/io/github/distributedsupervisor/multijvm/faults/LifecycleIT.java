@@ -127,6 +127,6 @@ class LifecycleIT {
         System.out.println(verdict);
         Files.writeString(FaultCluster.ROOT.resolve(NAME + ".txt"), verdict);
         assertThat(overlaps).containsExactlyElementsOf(afterPause);
-        assertThat(longest).isLessThanOrEqualTo(AFTER_PAUSE);
+        TimeLimits.check("overlap after a pause", longest, AFTER_PAUSE);
     }
 }

@@ -75,6 +75,6 @@ class NetworkTroubleIT {
     private static void judge(FaultCluster cluster, int rounds) throws Exception {
         cluster.unloadAll();
         Verdict.of(cluster, rounds, gap -> true, "").assertOneInstanceOfEach();
-        assertThat(cluster.slowestHeal()).isLessThanOrEqualTo(Scenario.WHOLE_AGAIN);
+        TimeLimits.check("until the cluster is whole", cluster.slowestHeal(), Scenario.WHOLE_AGAIN);
     }
 }

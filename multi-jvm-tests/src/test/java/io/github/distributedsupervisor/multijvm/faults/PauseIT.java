@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class PauseIT {
                 cluster.pause(victim);
                 Thread.sleep(PAUSE_MILLIS);
                 cluster.resume(victim);
-                cluster.isWholeInTime(cluster.names().size());
+                assertThat(cluster.isWholeInTime(cluster.names().size())).isTrue();
                 fewestRefused = Math.min(fewestRefused, cluster.ledger().refused() - refused);
             }
             cluster.unloadAll();
@@ -38,14 +39,15 @@ class PauseIT {
                     gap -> !gap.graceful(),
                     " fewest_in_a_round=" + fewestRefused + " writes="
                             + cluster.ledger().accepted());
-            assertThat(verdict.gap(1)).isLessThanOrEqualTo(TAKEN_OVER);
-            assertThat(verdict.overlap()).isLessThanOrEqualTo(OVERLAP);
+            TimeLimits.check("longest gap", verdict.gap(1), TAKEN_OVER);
+            TimeLimits.check("overlap after a pause", verdict.overlap(), OVERLAP);
+            assertThat(verdict.overlaps()).allMatch(Overlap::afterPause);
             assertThat(verdict.handledByReplaced()).isZero();
             assertThat(verdict.lost()).isEmpty();
             assertThat(verdict.several()).isEmpty();
             assertThat(verdict.regressions()).isEmpty();
             assertThat(fewestRefused).isPositive();
-            assertThat(cluster.slowestHeal()).isLessThanOrEqualTo(Scenario.WHOLE_AGAIN);
+            TimeLimits.check("until the cluster is whole", cluster.slowestHeal(), Scenario.WHOLE_AGAIN);
         }
     }
 }

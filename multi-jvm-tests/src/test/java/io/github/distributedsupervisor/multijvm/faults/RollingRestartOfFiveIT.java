@@ -36,7 +36,7 @@ class RollingRestartOfFiveIT {
             verdict.assertOneInstanceOfEach();
             assertThat(lostIncrements).isZero();
             assertThat(verdict.answered()).isGreaterThanOrEqualTo(ANSWERED);
-            assertThat(verdict.gap(0.99)).isLessThanOrEqualTo(GAP);
+            TimeLimits.check("gap p99", verdict.gap(0.99), GAP);
         }
     }
 }

@@ -35,6 +35,9 @@ final class Scenario {
     @Nullable
     Path hazelcast;
 
+    @Nullable
+    Path release;
+
     private Scenario(String name) {
         this.name = name;
     }
@@ -89,9 +92,15 @@ final class Scenario {
         return this;
     }
 
-    /** The nodes use this Hazelcast until {@link FaultCluster#useHazelcastOfTheBuild} is called. */
+    /** The nodes use this Hazelcast until {@link FaultCluster#useTheBuild} is called. */
     Scenario hazelcast(Path jar) {
         hazelcast = jar;
+        return this;
+    }
+
+    /** The nodes use the jars of this directory until {@link FaultCluster#useTheBuild} is called. */
+    Scenario release(Path jars) {
+        release = jars;
         return this;
     }
 

@@ -65,7 +65,7 @@ class SoakIT {
                 nemesis.strikes(),
                 gap -> !gap.graceful(),
                 nemesis.summary() + " unrepaired=" + unrepaired + growth);
-        assertThat(verdict.overlap()).isLessThanOrEqualTo(OVERLAP);
+        TimeLimits.check("overlap after a pause", verdict.overlap(), OVERLAP);
         assertThat(verdict.overlaps()).allMatch(Overlap::afterPause);
         assertThat(verdict.handledByReplaced()).isZero();
         assertThat(verdict.lost()).isEmpty();

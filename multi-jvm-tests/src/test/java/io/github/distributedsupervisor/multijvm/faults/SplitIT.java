@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,7 +37,7 @@ class SplitIT {
             }
             cluster.unloadAll();
             Verdict.of(cluster, ROUNDS, gap -> true, "").assertOneInstanceOfEach();
-            assertThat(cluster.slowestHeal()).isLessThanOrEqualTo(HEALED);
+            TimeLimits.check("until the cluster is whole", cluster.slowestHeal(), HEALED);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -39,7 +37,7 @@ class TenThousandIT {
                     " children=" + CHILDREN + " start_ms=" + (started - starting) / 1_000_000 + " back_ms="
                             + (back - killed) / 1_000_000);
             verdict.assertOneInstanceOfEach();
-            assertThat(Duration.ofNanos(back - killed)).isLessThanOrEqualTo(BACK_AFTER);
+            TimeLimits.check("until all children are back", Duration.ofNanos(back - killed), BACK_AFTER);
         }
     }
 }

@@ -31,7 +31,7 @@ class UpgradeIT {
             long began = System.nanoTime();
             cluster.stop(0, 1, 2);
             long stopped = System.nanoTime();
-            cluster.useHazelcastOfTheBuild();
+            cluster.useTheBuild();
             cluster.launchAll();
             cluster.awaitAllRunning(0, cluster.size());
             long back = System.nanoTime();
@@ -50,7 +50,7 @@ class UpgradeIT {
                             + (stopped - began) / 1_000_000 + " away_ms=" + (back - began) / 1_000_000);
             assertThat(behind).isZero();
             verdict.assertOneInstanceOfEach();
-            assertThat(Duration.ofNanos(back - began)).isLessThanOrEqualTo(AWAY);
+            TimeLimits.check("until all children are back", Duration.ofNanos(back - began), AWAY);
         }
     }
 }
