@@ -144,7 +144,7 @@ final class CompareAndSet
 
     @Override
     public void readData(ObjectDataInput in) throws IOException {
-        Input values = new Input(in, true);
+        Input values = new Input(in, RecordFormat.FIXED_WIDTH);
         expectedRevision = in.readLong();
         expectedChange = expectedRevision == ABSENT ? null : values.readId();
         update = RecordValue.complete(in.readObject());

@@ -32,7 +32,7 @@ public final class FailureFormat {
         return new ChildFailure(
                 Instant.ofEpochMilli(in.readLong()),
                 in.readLong(),
-                in.requireText(),
+                in.readExceptionName(),
                 in.requireText(),
                 in.requireText());
     }

@@ -21,7 +21,14 @@ import java.io.UncheckedIOException;
  */
 final class RecordFormat {
 
-    private static final byte VERSION = 2;
+    /** The numbers up to 6 are used up, so the next version is 7. */
+    static final byte VERSION = 2;
+    /** Each number takes four or eight bytes. */
+    static final byte FIXED_WIDTH = 1;
+    /** Older than 1 and 2. It is 1 without planned runs, and names the library's exceptions in their first package. */
+    static final byte EARLIEST = 4;
+
+    private static final byte LAST_USED = 6;
 
     private RecordFormat() {}
 
@@ -57,10 +64,11 @@ final class RecordFormat {
 
     static ChildRecord read(DataInput data) throws IOException {
         byte version = data.readByte();
-        if (version < 1 || version > VERSION) {
-            throw new IOException("this node cannot read child records of format " + version + "; upgrade it");
+        if (version != EARLIEST && version != FIXED_WIDTH && version != VERSION) {
+            throw new IOException("this node cannot read child records of format " + version
+                    + (version > LAST_USED ? "; upgrade it" : ", which no release has written"));
         }
-        Input in = new Input(data, version == 1);
+        Input in = new Input(data, version);
         return new ChildRecord(
                 SpecFormat.read(in),
                 in.readLong(),

@@ -51,6 +51,7 @@ public final class SpecFormat {
     }
 
     static StoredSpec read(Input in) throws IOException {
+        boolean hasRuns = in.version() != RecordFormat.EARLIEST;
         return new StoredSpec(
                 in.requireText(),
                 in.requireText(),
@@ -60,9 +61,9 @@ public final class SpecFormat {
                 shared(RestartIntensity.DEFAULT, new RestartIntensity(in.readInt(), Duration.ofMillis(in.readLong()))),
                 pin(in.readText(), in.readBoolean()),
                 in.readLong(),
-                Set.copyOf(in.readAll(Input::requireText)),
-                List.copyOf(in.readAll(SpecFormat::readRun)),
-                in.readBoolean());
+                Set.copyOf(in.readAll(Input::readExceptionName)),
+                hasRuns ? List.copyOf(in.readAll(SpecFormat::readRun)) : List.of(),
+                hasRuns && in.readBoolean());
     }
 
     private static void writeRun(PlannedRun run, DataOutput out) throws IOException {

@@ -76,16 +76,29 @@ final class WireValues {
     /**
      * Reads what the methods above have written.
      *
-     * @param fixedWidth whether each number takes four or eight bytes instead, as in version 1 of the records
+     * @param version the version of the {@link RecordFormat}
      */
-    record Input(DataInput data, boolean fixedWidth) {
+    record Input(DataInput data, byte version) {
 
         Input(DataInput data) {
-            this(data, false);
+            this(data, RecordFormat.VERSION);
+        }
+
+        /** Whether each number takes four or eight bytes. */
+        private boolean fixedWidth() {
+            return version == RecordFormat.FIXED_WIDTH || version == RecordFormat.EARLIEST;
+        }
+
+        /** Reads the name of an exception's class. Those of this library have moved since the earliest format. */
+        String readExceptionName() throws IOException {
+            String name = requireText();
+            return version == RecordFormat.EARLIEST
+                    ? name.replaceFirst("^(io\\.github\\.distributedsupervisor\\.)(\\w+Exception)$", "$1exception.$2")
+                    : name;
         }
 
         long readLong() throws IOException {
-            if (fixedWidth) {
+            if (fixedWidth()) {
                 return data.readLong();
             }
             long number = 0;
@@ -100,7 +113,7 @@ final class WireValues {
         }
 
         int readInt() throws IOException {
-            long number = fixedWidth ? data.readInt() : readLong();
+            long number = fixedWidth() ? data.readInt() : readLong();
             if (number != (int) number) {
                 throw new IOException("damaged record: invalid number " + number);
             }
@@ -128,7 +141,7 @@ final class WireValues {
         }
 
         byte @Nullable [] readBytes() throws IOException {
-            int length = fixedWidth ? readInt() : readInt() - 1;
+            int length = fixedWidth() ? readInt() : readInt() - 1;
             if (length == ABSENT) {
                 return null;
             }

@@ -8,9 +8,11 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -110,6 +112,22 @@ class RecordFormatTest {
     }
 
     @Test
+    void exceptionsOfTheLibraryInFormat4HaveTheirNamesOfToday() throws IOException {
+        byte[] name = "io.github.distributedsupervisor.ChildNotFoundException".getBytes(StandardCharsets.UTF_8);
+        String hex = ("04" + VERSION_1.substring(2, VERSION_1.indexOf("000000020000000462696c6c"))
+                        + VERSION_1.substring(VERSION_1.indexOf("00000000000000050000000000000001")))
+                .replace(
+                        "00000003612e42",
+                        "%08x".formatted(name.length) + HexFormat.of().formatHex(name));
+
+        ChildRecord read = RecordFormat.fromBytes(HexFormat.of().parseHex(hex));
+
+        assertThat(read.spec().answers()).containsExactly(ChildNotFoundException.class.getName());
+        assertThat(read.history().lastFailure().type()).isEqualTo(ChildNotFoundException.class.getName());
+        assertThat(read.changedAt()).isEqualTo(RECORD.changedAt());
+    }
+
+    @Test
     void writesVersion2() {
         assertThat(HexFormat.of().formatHex(RecordFormat.toBytes(RECORD))).isEqualTo(VERSION_2);
     }
@@ -131,7 +149,7 @@ class RecordFormatTest {
     @Test
     void refusesALaterVersion() {
         byte[] bytes = RecordFormat.toBytes(RECORD);
-        bytes[0]++;
+        bytes[0] = 7;
 
         assertThatThrownBy(() -> RecordFormat.fromBytes(bytes))
                 .isInstanceOf(IOException.class)
