@@ -1,0 +1,122 @@
+package io.github.distributedsupervisor.boot.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.ChildInfo;
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.operations.ChildReport;
+import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Stored data opens whole: the table that the real build of a release has written with {@link FixtureWriter}. */
+class ReleasedRowsTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final String url = FixtureWriter.newDatabase();
+    private final int port = FixtureWriter.somePort();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3d7459f", "f4f6c828"})
+    void rowsOpenWhole(String release) throws Exception {
+        try (Connection connection = DriverManager.getConnection(url, "sa", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
+        }
+        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a")) {
+            DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            checkChildrenThatRan(supervisor);
+            checkSleepers(supervisor);
+            checkQuarantine(supervisor);
+            if (!release.equals("3d7459f")) {
+                checkSchedules(supervisor);
+            }
+            assertThat(supervisor.whereis("terminated")).isEmpty();
+            assertThat(info(supervisor, "required").pin()).isEqualTo(new NodePin("node-b", true));
+            assertThat(info(supervisor, "required").node()).isNull();
+        }
+        // what this build has written over them opens too
+        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-b")) {
+            DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            checkOrder(supervisor, "required", 1);
+            checkOrder(supervisor, "running", 2);
+        }
+    }
+
+    private static void checkChildrenThatRan(DistributedSupervisor supervisor) {
+        await().until(() -> supervisor.localChildren().keySet().containsAll(List.of("running", "preferred")));
+        long incarnation = checkOrder(supervisor, "running", 2).incarnation();
+        assertThatThrownBy(() -> supervisor.call("running", "refuse", PATIENCE)).hasMessageContaining("refused");
+        assertThat(checkOrder(supervisor, "running", 2).incarnation())
+                .as("the exception is an answer")
+                .isEqualTo(incarnation);
+        ChildInfo preferred = checkOrder(supervisor, "preferred", 3);
+        assertThat(preferred.pin()).isEqualTo(new NodePin("node-a", false));
+        assertThat(preferred.restart()).isEqualTo(Restart.TRANSIENT);
+    }
+
+    private static void checkSleepers(DistributedSupervisor supervisor) {
+        assertThat(info(supervisor, "sleeping").status()).isEqualTo(ChildStatus.PASSIVE);
+        assertThat(info(supervisor, "till").status()).isEqualTo(ChildStatus.PASSIVE);
+        checkOrder(supervisor, "sleeping", 4);
+        assertThat(supervisor.<Long>call("till", 0L, PATIENCE)).isEqualTo(507);
+        await().until(() -> info(supervisor, "sleeping").status() == ChildStatus.PASSIVE);
+    }
+
+    private static void checkQuarantine(DistributedSupervisor supervisor) {
+        ChildReport report = supervisor.operations().child("quarantined").orElseThrow();
+        assertThat(report.info().status()).isEqualTo(ChildStatus.QUARANTINED);
+        assertThat(report.intensity()).isEqualTo(new RestartIntensity(1, Duration.ofHours(1)));
+        assertThat(report.info().failures())
+                .extracting(ChildFailure::message)
+                .containsExactlyInAnyOrder("told to crash", "told to crash again");
+        assertThat(supervisor.releaseFromQuarantine("quarantined")).isTrue();
+        checkOrder(supervisor, "quarantined", 5);
+    }
+
+    private static void checkSchedules(DistributedSupervisor supervisor) {
+        checkOrder(supervisor, "timed", 7);
+        Map<String, ScheduleReport> timed = supervisor.operations().child("timed").orElseThrow().schedules().stream()
+                .collect(Collectors.toMap(ScheduleReport::name, Function.identity()));
+        assertThat(timed).containsOnlyKeys("audit", "trial-over");
+        assertThat(timed.get("trial-over").next()).isEqualTo(TimedFixtureWriter.TRIAL_ENDS);
+        assertThat(timed.get("audit").schedule()).isEqualTo(TimedFixtureWriter.AUDIT);
+        assertThat(timed.get("audit").last().endedAt()).isAfter(Instant.parse("2026-12-29T00:00:00Z"));
+
+        checkOrder(supervisor, "paused", 7);
+        ChildReport paused = supervisor.operations().child("paused").orElseThrow();
+        assertThat(paused.paused()).isTrue();
+        assertThat(paused.schedules()).extracting(ScheduleReport::schedule).containsExactly(TimedFixtureWriter.BILL);
+    }
+
+    private static ChildInfo checkOrder(DistributedSupervisor supervisor, String name, int number) {
+        Shop.Order order = supervisor.call(name, "state", PATIENCE);
+        assertThat(order).as(name).usingRecursiveComparison().isEqualTo(Shop.order(number));
+        assertThat(supervisor.<List<Object>>call(name, "arguments", PATIENCE)).containsExactly(Shop.arguments(number));
+        return info(supervisor, name);
+    }
+
+    private static ChildInfo info(DistributedSupervisor supervisor, String name) {
+        return supervisor.whereis(name).orElseThrow();
+    }
+}
