@@ -66,6 +66,8 @@
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
+    <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
+    <properties-maven-plugin.version>1.2.1</properties-maven-plugin.version>
     <!-- Surefire and Failsafe -->
     <surefire.version>3.6.1</surefire.version>
     <spotless.version>3.11.0</spotless.version>
@@ -216,6 +218,30 @@
         </plugin>
         <!-- The plugins below are activated by the modules that want them. -->
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>${build-helper-maven-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>test-support</id>
+              <goals>
+                <goal>add-test-source</goal>
+                <goal>add-test-resource</goal>
+              </goals>
+              <configuration>
+                <sources>
+                  <source>../test-support/java</source>
+                </sources>
+                <resources>
+                  <resource>
+                    <directory>../test-support/resources</directory>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>${maven-source-plugin.version}</version>
@@ -307,6 +333,10 @@
         <configuration>
           <lineEndings>UNIX</lineEndings>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>test-support/java/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>
@@ -344,12 +374,36 @@
       </properties>
     </profile>
     <!--
-      Checks the format, null-safety and Javadoc, and builds the Javadoc jars: ./mvnw -Plint -DskipTests clean package
+      Checks the format, null-safety, Javadoc and Error Prone's defaults, and builds the Javadoc jars:
+      ./mvnw -Plint -DskipTests clean package
       Error Prone runs inside Maven's JVM; .mvn/jvm.config opens the compiler to it.
     -->
     <profile>
       <id>lint</id>
+      <properties>
+        <lint.default-checks>-Xplugin:ErrorProne -Xep:NullAway:OFF -XepExcludedPaths:.*/distributedsupervisor/(${lint.older-files})[.]java</lint.default-checks>
+      </properties>
       <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>${properties-maven-plugin.version}</version>
+            <executions>
+              <execution>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>
+                    <file>${maven.multiModuleProjectDirectory}/.mvn/older-files.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -380,27 +434,53 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.children="append">
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
               <executions>
+                <!-- A compilation of its own, because Error Prone excludes a file from all checks or from none. -->
+                <execution>
+                  <id>null-safety</id>
+                  <phase>process-resources</phase>
+                  <goals>
+                    <goal>compile</goal>
+                  </goals>
+                  <configuration>
+                    <outputDirectory>${project.build.directory}/null-safety</outputDirectory>
+                    <compilerArgs combine.children="append">
+                      <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
                 <execution>
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-XDcompilePolicy=simple</arg>
-                      <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                      <arg>${lint.default-checks}</arg>
                     </compilerArgs>
-                    <annotationProcessorPaths combine.children="append">
-                      <path>
-                        <groupId>com.google.errorprone</groupId>
-                        <artifactId>error_prone_core</artifactId>
-                        <version>${errorprone.version}</version>
-                      </path>
-                      <path>
-                        <groupId>com.uber.nullaway</groupId>
-                        <artifactId>nullaway</artifactId>
-                        <version>${nullaway.version}</version>
-                      </path>
-                    </annotationProcessorPaths>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${lint.default-checks}</arg>
+                    </compilerArgs>
                   </configuration>
                 </execution>
               </executions>

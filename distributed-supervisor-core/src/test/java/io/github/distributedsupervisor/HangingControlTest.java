@@ -69,7 +69,7 @@ class HangingControlTest {
         assertThat(late.node()).isNotNull();
         assertThat(late.node().id()).isNotEqualTo(hanging.id());
         end.countDown();
-        await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(20)).until(this::eachRunsOnce);
+        await().during(Duration.ofSeconds(3)).until(this::eachRunsOnce);
     }
 
     @Test
@@ -83,11 +83,11 @@ class HangingControlTest {
     @Test
     void failedOverChildrenRunOnceAfterResume() {
         cluster.nodes.remove(2).crash();
-        await().atMost(Duration.ofSeconds(20)).until(cluster::allRunning);
+        await().until(cluster::allRunning);
 
         end.countDown();
 
-        await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(20)).until(this::eachRunsOnce);
+        await().during(Duration.ofSeconds(3)).until(this::eachRunsOnce);
         assertThat(cluster.children()).hasSize(COUNT);
     }
 }

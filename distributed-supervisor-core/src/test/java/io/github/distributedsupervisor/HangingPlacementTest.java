@@ -53,7 +53,7 @@ class HangingPlacementTest {
         cluster.first().startChild(ChildSpec.of(CounterChild.class).name("late"));
         cluster.nodes.remove(2).crash();
 
-        await().atMost(Duration.ofSeconds(20)).until(cluster::allRunning);
+        await().until(cluster::allRunning);
         assertThat(cluster.children()).hasSize(COUNT + 1);
     }
 }

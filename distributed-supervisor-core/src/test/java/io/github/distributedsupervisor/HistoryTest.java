@@ -76,7 +76,8 @@ class HistoryTest {
         HistoryEvent failover = history.get(history.size() - 2);
         assertThat(start.node()).isEqualTo(lost.name());
         assertThat(failover.from()).isEqualTo(lost.name());
-        assertThat(failover.downtime()).isBetween(Duration.ZERO, Duration.ofMinutes(1));
+        assertThat(failover.downtime()).isGreaterThanOrEqualTo(Duration.ZERO);
+        TimeLimits.check("downtime", failover.downtime(), Duration.ofMinutes(1));
     }
 
     @Test

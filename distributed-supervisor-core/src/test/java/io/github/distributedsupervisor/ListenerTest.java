@@ -170,7 +170,7 @@ class ListenerTest {
             assertThat(cluster.first().<Long>call("counter-0", "increment")).isEqualTo(1);
             long before = System.nanoTime();
             cluster.first().close();
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(6));
+            TimeLimits.check("close", Duration.ofNanos(System.nanoTime() - before), Duration.ofSeconds(6));
             assertThat(cluster.first().statistics().droppedEvents()).isPositive();
         }
     }

@@ -86,12 +86,12 @@ class ManyRemindersTest {
             cluster.first().startChildren(specs(DUE));
             long due = System.currentTimeMillis() + AHEAD.toMillis();
             remind(cluster, DUE, i -> due + i % 1_000);
-            assertThat(System.currentTimeMillis()).as("all are set before").isLessThan(due);
+            TimeLimits.check("until all are set", AHEAD.plusMillis(System.currentTimeMillis() - due), AHEAD);
 
             await().atMost(Duration.ofMinutes(3)).until(() -> RUNS.get() >= DUE);
 
             System.out.println("REMINDERS due in one second: " + DUE + ", the latest began " + LATEST + " ms late");
-            assertThat(LATEST.get()).isLessThan(20_000);
+            TimeLimits.check("delay of the last reminder", Duration.ofMillis(LATEST.get()), Duration.ofSeconds(20));
         }
         assertThat(RUNS).hasValue(DUE);
     }
@@ -125,7 +125,7 @@ class ManyRemindersTest {
             System.out.println(
                     "REMINDERS missed: " + count + " ran within " + passed.toMillis() + " ms after a restart");
             // takes less than five seconds on an idle machine
-            assertThat(passed).isLessThan(Duration.ofSeconds(20));
+            TimeLimits.check("until missed reminders have run", passed, Duration.ofSeconds(20));
         }
         assertThat(RUNS).hasValue(count);
     }

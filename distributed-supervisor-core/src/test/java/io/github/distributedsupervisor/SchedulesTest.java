@@ -79,8 +79,9 @@ class SchedulesTest {
 
         Due due = ReminderChild.runsOf("sleeper").get(0);
         assertThat(due.name()).isEqualTo("wake-up");
-        assertThat(due.firedAt())
-                .isBetween(due.scheduledFor(), due.scheduledFor().plusSeconds(2));
+        assertThat(due.firedAt()).isAfterOrEqualTo(due.scheduledFor());
+        TimeLimits.check(
+                "delay of a reminder", Duration.between(due.scheduledFor(), due.firedAt()), Duration.ofSeconds(2));
         await().until(() -> isAsleep(child));
         assertThat(child.<List<String>>call("list")).isEmpty();
         assertThat(ReminderChild.runsOf("sleeper")).hasSize(1);

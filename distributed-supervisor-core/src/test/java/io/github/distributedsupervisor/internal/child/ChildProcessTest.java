@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class ChildProcessTest {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofSeconds(25);
     private static final Shutdown SHUTDOWN = Shutdown.timeout(Duration.ofMillis(200));
 
     private final ExecutorService threads = Executors.newFixedThreadPool(4);

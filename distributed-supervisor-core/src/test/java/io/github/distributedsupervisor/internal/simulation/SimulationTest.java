@@ -34,6 +34,7 @@ class SimulationTest {
     private static final @Nullable Long ONE_SEED = Long.getLong("simulation.seed");
     private static final Path PAGE = Path.of("../docs/simulation.md");
     private static final int ENOUGH = 500_000;
+    private static final boolean SEARCHES = Boolean.getBoolean("simulation.search");
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor.internal");
 
@@ -84,7 +85,7 @@ class SimulationTest {
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
     }
 
-    /** Tries the seed of the page first. A change of the library can make it pass; a similar one is then searched. */
+    /** Tries the seed of the page. A change of the library can make it pass; {@code .ci/seeds} then finds a similar one. */
     @Tag("slow")
     @Tag("mitigations")
     @ParameterizedTest
@@ -98,12 +99,12 @@ class SimulationTest {
                 ? List.of(listed)
                 : search(
                         from,
-                        from + ENOUGH,
+                        from + (SEARCHES ? ENOUGH : 0),
                         1,
                         seed -> Scenario.of(seed) == Scenario.of(listed) && isBrokenWithout(mitigation, seed));
 
         assertThat(found)
-                .as("a seed that breaks without: " + mitigation.meaning())
+                .as("a seed that breaks without: %s; .ci/seeds searches one", mitigation.meaning())
                 .isNotEmpty();
         String failure = failureOf(found.get(0), mitigation.withTwins());
         System.out.println("SIMULATION without " + mitigation + ": "

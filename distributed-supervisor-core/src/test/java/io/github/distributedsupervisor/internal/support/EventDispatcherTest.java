@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.ChildId;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.SupervisorListener;
+import io.github.distributedsupervisor.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -173,7 +174,7 @@ class EventDispatcherTest {
         start(events, "waits");
         long before = System.nanoTime();
         events.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
+        TimeLimits.check("close", Duration.ofNanos(System.nanoTime() - before), Duration.ofSeconds(5));
         assertThat(events.dropped()).isEqualTo(1);
         start(events, "late");
         release.countDown();

@@ -123,8 +123,7 @@ class SupervisorHealthAndMetersTest {
 
                     store.away = true;
 
-                    await().atMost(Duration.ofSeconds(5))
-                            .until(() -> indicator.health().getStatus().equals(SupervisorHealthIndicator.STORE_BEHIND));
+                    await().until(() -> indicator.health().getStatus().equals(SupervisorHealthIndicator.STORE_BEHIND));
                     supervisor.terminateChild("well");
                     assertThat(indicator.health().getDetails().get("default").toString())
                             .contains("unsaved=1", "behind-since=", "connection refused");

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.TimeLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

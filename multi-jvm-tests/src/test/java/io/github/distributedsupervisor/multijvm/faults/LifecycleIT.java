@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Pause;

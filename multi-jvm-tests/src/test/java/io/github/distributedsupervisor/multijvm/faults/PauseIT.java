@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import java.time.Duration;
 import java.util.Random;

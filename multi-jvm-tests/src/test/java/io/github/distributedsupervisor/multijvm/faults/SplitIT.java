@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

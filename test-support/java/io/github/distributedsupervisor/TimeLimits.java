@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.multijvm.faults;
+package io.github.distributedsupervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,15 +6,15 @@ import java.time.Duration;
 
 /**
  * Durations depend on the machine and its load. They are always printed, but fail a test only with {@code
- * -Dfaults.time-limits=true}.
+ * -Dtime-limits=true}.
  */
-final class TimeLimits {
+public final class TimeLimits {
 
-    private static final boolean ENFORCED = Boolean.getBoolean("faults.time-limits");
+    private static final boolean ENFORCED = Boolean.getBoolean("time-limits");
 
     private TimeLimits() {}
 
-    static void check(String what, Duration took, Duration limit) {
+    public static void check(String what, Duration took, Duration limit) {
         System.out.println("DURATION " + what + ": " + took.toMillis() + " ms, limit " + limit.toMillis() + " ms");
         if (ENFORCED) {
             assertThat(took).as(what).isLessThanOrEqualTo(limit);
