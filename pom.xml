@@ -381,7 +381,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <lint.default-checks>-Xplugin:ErrorProne -Xep:NullAway:OFF -XepExcludedPaths:.*/distributedsupervisor/(${lint.older-files})[.]java</lint.default-checks>
+        <lint.default-checks>-Xplugin:ErrorProne -Xep:NullAway:OFF -XepExcludedPaths:.*/generated-sources/.*|.*/distributedsupervisor/(${lint.older-files})[.]java</lint.default-checks>
       </properties>
       <build>
         <plugins>
