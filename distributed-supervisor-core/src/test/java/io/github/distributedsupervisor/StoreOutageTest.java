@@ -231,6 +231,8 @@ class StoreOutageTest {
         }
         assertThat(reports().stream().mapToLong(NodeReport.Store::unsaved).sum())
                 .isEqualTo(1);
+        await().untilAsserted(() -> assertThat(reports())
+                .anySatisfy(report -> assertThat(report.problem()).contains("'book-3'", "too long for its column")));
         store.refused = null;
 
         await().until(this::allSaved);

@@ -45,8 +45,8 @@ public record NodeReport(
      * @param unsaved how many records this node still has to save; a few are normal
      * @param behindSince since when records have been waiting for longer than usual; null when there are none, or no
      *     store
-     * @param problem why the store does not answer; null when it answers. If it answers but refuses records, the log
-     *     names them
+     * @param problem why the store does not answer, or else why it refuses the record that has waited longest; null
+     *     when it does neither
      */
     public record Store(
             long unsaved,

@@ -39,6 +39,9 @@ public interface ChildStore {
      * incarnation, or the same incarnation and a higher revision. This check is necessary because a node that was
      * paused or disconnected may save outdated records when it continues.
      *
+     * <p>Must return only when the record survives a crash of this process and of the store, because a checkpoint then
+     * counts as stored.
+     *
      * @param child the child
      */
     void save(StoredChild child);

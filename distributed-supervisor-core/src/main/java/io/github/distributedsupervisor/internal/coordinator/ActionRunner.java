@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outline;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +155,7 @@ public final class ActionRunner {
     private void handOffUnstarted(List<Action> actions) {
         for (Action action : actions) {
             if (action instanceof Action.HandOff handOff) {
-                repair.handOff(handOff.record());
+                withWhole(handOff.record(), Runnable::run, repair::handOff);
             }
         }
     }
@@ -162,23 +164,28 @@ public final class ActionRunner {
         if (action instanceof Action.Assign assign) {
             assign(assign);
         } else if (action instanceof Action.StartAnew startAnew) {
-            if (host.find(action.name()) == null) {
-                claims.claim(startAnew.record(), StartReason.FAILOVER, NOBODY);
-            }
+            withWhole(startAnew.record(), threads.control(), record -> {
+                if (host.find(record.name()) == null) {
+                    claims.claim(record, StartReason.FAILOVER, NOBODY);
+                }
+            });
         } else if (action instanceof Action.RequestRelease request) {
             requestRelease(request);
         } else if (action instanceof Action.StopObsolete obsolete) {
             repair.stopObsolete(obsolete.name(), obsolete.incarnation());
         } else if (action instanceof Action.ContinueAs merged) {
-            repair.continueAs(merged.record());
+            withWhole(merged.record(), threads.control(), repair::continueAs);
         } else if (action instanceof Action.RewriteRecord rewrite) {
             repair.rewriteRecord(rewrite.name(), rewrite.incarnation());
         } else if (action instanceof Action.HandOff handOff) {
-            repair.handOff(handOff.record());
+            withWhole(handOff.record(), threads.control(), repair::handOff);
         } else if (action instanceof Action.Suspect suspect) {
-            poisonRecords.suspect(suspect, wake);
+            withWhole(
+                    suspect.record(),
+                    threads.control(),
+                    record -> poisonRecords.suspect(new Action.Suspect(record, suspect.ranMillis()), wake));
         } else if (action instanceof Action.Quarantine quarantine) {
-            poisonRecords.quarantine(quarantine.record());
+            withWhole(quarantine.record(), threads.control(), poisonRecords::quarantine);
         } else if (action instanceof Action.Wake sleeping) {
             coordinator.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
@@ -186,6 +193,28 @@ public final class ActionRunner {
         } else if (action instanceof Action.Forget forget) {
             context.registry().purge(forget.record());
         }
+    }
+
+    /**
+     * Runs a step that needs the state and the arguments in a record. If the pass has read only an {@link Outline}, reads
+     * the record again and runs the step on the executor, unless the record has changed.
+     */
+    private void withWhole(ChildRecord record, Executor executor, Consumer<ChildRecord> step) {
+        if (!Outline.is(record)) {
+            step.accept(record);
+            return;
+        }
+        context.registry()
+                .read(record.name())
+                .whenCompleteAsync(
+                        (whole, failure) -> {
+                            if (whole != null && ChildRecord.same(whole, record)) {
+                                executor.execute(() -> step.accept(whole));
+                            } else {
+                                wakeAfter.accept(100);
+                            }
+                        },
+                        Runnable::run);
     }
 
     private CompletableFuture<NodeReply> assign(Action.Assign assign) {
@@ -205,7 +234,9 @@ public final class ActionRunner {
             answer.complete(reply);
         };
         ChildRecord record = assign.record();
-        if (assign.hostDied() && assign.node().equals(context.directory().self())) {
+        if (assign.hostDied()
+                && !Outline.is(record)
+                && assign.node().equals(context.directory().self())) {
             CoordinatedRecords.goOn(
                     () -> claims.claimIfFree(record, record.incarnation(), reasonOf(assign), done), done);
         } else {

@@ -33,7 +33,7 @@ final class GridRestore {
     private final StoreReader store;
 
     GridRestore(PartitionService partitions, IMap<String, RecordValue> map, StoreReader store) {
-        this.present = new ManyRecords(map);
+        this.present = new ManyRecords(map, partitions);
         this.partitions = partitions;
         this.map = map;
         this.store = store;
@@ -48,11 +48,11 @@ final class GridRestore {
      */
     int run(Set<Object> partitionKeys) throws Exception {
         Map<String, ChildRecord> tombstones = new HashMap<>();
-        List<String> names = missingOrRemoved(partitionKeys, tombstones);
+        Portions<String> portions = new Portions<>(missingOrRemoved(partitionKeys, tombstones), CHUNK);
         int copied = 0;
-        for (int from = 0; from < names.size(); from += CHUNK) {
-            Collection<ChildRecord> found = store.load(names.subList(from, Math.min(from + CHUNK, names.size())))
-                    .values();
+        while (portions.hasNext()) {
+            Collection<ChildRecord> found = store.load(portions.next()).values();
+            found.forEach(portions::count);
             found.removeIf(record -> !replaces(record, tombstones.get(record.name())));
             put(found, record -> tombstones.get(record.name()));
             copied += found.size();
@@ -69,7 +69,7 @@ final class GridRestore {
         Map<Integer, Set<String>> stored = store.names().stream()
                 .collect(Collectors.groupingBy(this::partitionOf, Collectors.toCollection(HashSet::new)));
         List<String> result = new ArrayList<>();
-        for (Object key : partitionKeys) { // one at a time, because the records contain states
+        for (Object key : partitionKeys) { // one at a time, because there may be very many records
             Set<String> names = stored.get(partitionOf(key));
             if (names == null) {
                 continue;
@@ -103,14 +103,19 @@ final class GridRestore {
     void reloadUnreadable(List<ChildRecord> placeholders) throws Exception {
         Map<String, ChildRecord> expected = new HashMap<>();
         placeholders.stream().limit(MOST_RELOADED).forEach(record -> expected.put(record.name(), record));
-        Map<String, ChildRecord> found = store.load(List.copyOf(expected.keySet()));
-        for (ChildRecord placeholder : expected.values()) {
-            if (!found.containsKey(placeholder.name())) {
-                submit(placeholder.name(), new CompareAndSet(placeholder, null)).get(CHUNK_SECONDS, TimeUnit.SECONDS);
+        Portions<String> portions = new Portions<>(expected.keySet(), CHUNK);
+        while (portions.hasNext()) {
+            List<String> names = portions.next();
+            Map<String, ChildRecord> found = store.load(names);
+            found.values().forEach(portions::count);
+            for (String name : names) {
+                if (!found.containsKey(name)) {
+                    submit(name, new CompareAndSet(expected.get(name), null)).get(CHUNK_SECONDS, TimeUnit.SECONDS);
+                }
             }
+            found.values().removeIf(ChildRecord::unreadable);
+            put(found.values(), record -> expected.get(record.name()));
         }
-        found.values().removeIf(ChildRecord::unreadable);
-        put(found.values(), record -> expected.get(record.name()));
     }
 
     /**

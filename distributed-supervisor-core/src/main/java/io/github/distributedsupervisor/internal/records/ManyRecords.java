@@ -1,26 +1,38 @@
 package io.github.distributedsupervisor.internal.records;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import com.hazelcast.partition.Partition;
+import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads many records from the grid at once. Blocks. An unreadable record is returned as a placeholder in phase {@link
- * Phase#UNREADABLE}.
+ * Phase#UNREADABLE}. A large record is returned as an {@link Outline}, and only a few of them are whole at a time.
  */
 final class ManyRecords {
 
     /** Without a value type, because anyone who can reach the cluster can store any value. */
     private final IMap<String, Object> map;
 
-    ManyRecords(IMap<String, RecordValue> map) {
+    private final PartitionService partitions;
+
+    ManyRecords(IMap<String, RecordValue> map, PartitionService partitions) {
+        this.partitions = partitions;
         this.map = untyped(map);
     }
 
@@ -29,53 +41,96 @@ final class ManyRecords {
         return (IMap) map;
     }
 
+    /** Searches all records. */
     List<ChildRecord> where(Predicate<String, ?> condition) {
+        return named(names(condition));
+    }
+
+    /** @param partitionKeys one key from each of these partitions */
+    List<ChildRecord> inPartitions(Set<Object> partitionKeys) {
+        Set<Object> here = new HashSet<>();
+        SortedMap<Integer, Object> elsewhere = new TreeMap<>();
+        for (Object key : partitionKeys) {
+            Partition partition = partitions.getPartition(key);
+            Member owner = partition.getOwner();
+            if (owner != null && owner.localMember()) {
+                here.add(key);
+            } else {
+                elsewhere.put(partition.getPartitionId(), key);
+            }
+        }
         List<ChildRecord> records = new ArrayList<>();
+        if (!here.isEmpty()) { // Hazelcast copies a value of this member only when the iterator reaches it
+            readPartitions(here, record -> records.add(Outline.of(record)));
+        }
+        records.addAll(inPortions(elsewhere.values(), this::readPartitions));
+        return records;
+    }
+
+    List<ChildRecord> named(Set<String> names) {
+        return inPortions(names, this::readNames);
+    }
+
+    /** One record with its state and arguments; null when there is none. */
+    @Nullable
+    ChildRecord whole(String name) {
+        List<ChildRecord> found = new ArrayList<>();
+        readNames(Set.of(name), found::add);
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    private static <K> List<ChildRecord> inPortions(
+            Collection<K> keys, BiConsumer<Set<K>, Consumer<ChildRecord>> reader) {
+        List<ChildRecord> records = new ArrayList<>();
+        Portions<K> portions = new Portions<>(keys, Integer.MAX_VALUE);
+        while (portions.hasNext()) {
+            reader.accept(new HashSet<>(portions.next()), record -> records.add(Outline.of(portions.count(record))));
+        }
+        return records;
+    }
+
+    private void readPartitions(Set<Object> partitionKeys, Consumer<ChildRecord> receiver) {
+        Predicate<String, Object> condition =
+                Predicates.multiPartitionPredicate(partitionKeys, Predicates.alwaysTrue());
+        List<String> read = new ArrayList<>();
         boolean complete = true;
-        for (Iterator<Object> values = map.values(untyped(condition)).iterator(); values.hasNext(); ) {
+        for (Iterator<Object> values = map.values(condition).iterator(); values.hasNext(); ) {
             ChildRecord record = RecordValue.read("", values::next);
             if (record != null && !record.name().isEmpty()) {
-                records.add(record);
+                read.add(record.name());
+                receiver.accept(record);
             } else {
                 complete = false; // unreadable: its name is known only from its key
             }
         }
         if (!complete) {
             Set<String> others = names(condition);
-            records.forEach(record -> others.remove(record.name()));
-            addEach(others, records);
+            read.forEach(others::remove);
+            readEach(others, receiver);
         }
-        return records;
     }
 
-    /** @param partitionKeys one key from each of these partitions */
-    List<ChildRecord> inPartitions(Set<Object> partitionKeys) {
-        return partitionKeys.isEmpty()
-                ? List.of()
-                : where(Predicates.multiPartitionPredicate(partitionKeys, Predicates.alwaysTrue()));
-    }
-
-    List<ChildRecord> named(Set<String> names) {
-        List<ChildRecord> records = new ArrayList<>();
+    private void readNames(Set<String> names, Consumer<ChildRecord> receiver) {
+        Map<String, Object> values;
         try {
-            for (Map.Entry<String, Object> entry : map.getAll(names).entrySet()) {
-                ChildRecord record = RecordValue.read(entry);
-                if (record != null) {
-                    records.add(record);
-                }
-            }
+            values = map.getAll(names);
         } catch (HazelcastSerializationException e) {
-            records.clear();
-            addEach(names, records);
+            readEach(names, receiver);
+            return;
         }
-        return records;
+        for (Map.Entry<String, Object> entry : values.entrySet()) {
+            ChildRecord record = RecordValue.read(entry);
+            if (record != null) {
+                receiver.accept(record);
+            }
+        }
     }
 
-    private void addEach(Set<String> names, List<ChildRecord> records) {
+    private void readEach(Set<String> names, Consumer<ChildRecord> receiver) {
         for (String name : names) {
             ChildRecord record = RecordValue.read(name, () -> map.get(name));
             if (record != null) {
-                records.add(record);
+                receiver.accept(record);
             }
         }
     }

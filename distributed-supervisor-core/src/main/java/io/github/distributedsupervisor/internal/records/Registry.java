@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes the records of one supervisor, in the grid and in the store. Methods for one record do not block;
- * their futures complete on the given executor. Methods for many records block.
+ * their futures complete on the given executor. Methods for many records block, and return an
+ * {@link Outline} for a large record.
  */
 public class Registry implements Records {
 
@@ -80,11 +81,12 @@ public class Registry implements Records {
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
         String node = hazelcast.getCluster().getLocalMember().getAddress().toString();
-        this.stored =
-                store == null ? null : new StoreClient(store, node, place.storeThreads(), scheduler, place.time());
+        this.all = new ManyRecords(map, partitions);
+        this.stored = store == null
+                ? null
+                : new StoreClient(store, all::whole, node, place.storeThreads(), scheduler, place.time());
         this.executor = executor;
         this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
-        this.all = new ManyRecords(map);
         this.changes = RegistryMap.changes(hazelcast);
     }
 

@@ -27,6 +27,9 @@ final class StoreCalls {
      */
     private static final long INTERRUPT_MILLIS = 30_000;
 
+    /** Causes can form a circle. */
+    private static final int MOST_CAUSES = 20;
+
     private final ChildStore store;
     private final Executor threads;
     private final ScheduledExecutorService scheduler;
@@ -100,6 +103,16 @@ final class StoreCalls {
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e); // closed
         }
+    }
+
+    /** The text of a failure with its first cause, which the exceptions of frameworks often leave out. */
+    static String explain(Throwable failure) {
+        Throwable first = failure;
+        for (int depth = 0; first.getCause() != null && depth < MOST_CAUSES; depth++) {
+            first = first.getCause();
+        }
+        String text = failure.toString();
+        return first.getMessage() == null || text.contains(first.getMessage()) ? text : text + ": " + first;
     }
 
     /** The number of calls that have not returned yet, including those that have timed out. */

@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,9 @@ final class StoreClient {
     private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
     // fewer than the connections of a typical pool, because the application uses them too
     private static final int AT_ONCE = 8;
+    /** Saving an {@link Outline} makes several copies of a large state, and nobody is in a hurry for it. */
+    private static final int OUTLINES_AT_ONCE = 2;
+
     /**
      * After this time a change continues without the store, and a small request checks whether the store answers at
      * all.
@@ -58,10 +62,14 @@ final class StoreClient {
     private final String node;
     private final Time time;
     private final StoreCalls calls;
+    private final Function<String, @Nullable ChildRecord> grid;
     /** By name, oldest first. */
     private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
 
     private final Deque<Unsaved> ready = new ArrayDeque<>();
+    /** The ready records that are outlines, so that they do not hold up the others. */
+    private final Set<Unsaved> postponed = new LinkedHashSet<>();
+
     private final Set<Attempt> attempts = new LinkedHashSet<>();
     private final List<CompletableFuture<@Nullable Throwable>> questions = new ArrayList<>();
     private boolean asksAgain;
@@ -85,6 +93,10 @@ final class StoreClient {
 
         List<Waiter> waiters = new ArrayList<>();
         int refusals;
+        /** Why the store has refused the last attempt; null when it has not. */
+        @Nullable
+        String problem;
+
         boolean waitsForRetry;
 
         Unsaved(String name, @Nullable ChildRecord record) {
@@ -114,11 +126,19 @@ final class StoreClient {
     private record Waiter(String name, CompletableFuture<Boolean> saved, boolean insists) {}
 
     /**
+     * @param grid reads the whole record of a name when an {@link Outline} is to be saved; blocks
      * @param node this node, for log and error messages
      * @param threads run the calls of the store
      * @param scheduler schedules retries
      */
-    StoreClient(ChildStore store, String node, Executor threads, ScheduledExecutorService scheduler, Time time) {
+    StoreClient(
+            ChildStore store,
+            Function<String, @Nullable ChildRecord> grid,
+            String node,
+            Executor threads,
+            ScheduledExecutorService scheduler,
+            Time time) {
+        this.grid = grid;
         this.node = node;
         this.time = time;
         this.heardMillis = time.millis();
@@ -173,10 +193,10 @@ final class StoreClient {
                 entry = new Unsaved(record.name(), record);
                 unsaved.put(record.name(), entry);
                 ready.add(entry);
-            } else if (!isNewer(entry.record, record)) {
+            } else if (replaces(record, entry.record)) {
                 entry.record = record;
             }
-            if (entry.waitsForRetry) {
+            if (entry.waitsForRetry || postponed.remove(entry)) {
                 entry.waitsForRetry = false;
                 ready.add(entry);
             }
@@ -190,6 +210,10 @@ final class StoreClient {
         }
         saveReady();
         return saved;
+    }
+
+    private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
+        return waiting == null || (Outline.is(record) ? isNewer(record, waiting) : !isNewer(waiting, record));
     }
 
     private static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
@@ -222,25 +246,30 @@ final class StoreClient {
                     ask();
                 }
             });
-            calls.<Boolean>call(
-                    SAVE_MILLIS,
-                    store -> {
-                        if (begun.record == null) {
-                            store.forget(begun.unsaved.name);
-                        } else {
-                            store.save(describe(begun.record));
-                        }
-                        return true;
-                    },
-                    (done, failure) -> {
-                        check.cancel(false);
-                        ended(begun, failure);
-                    });
+            calls.<Boolean>call(SAVE_MILLIS, store -> write(store, begun), (written, failure) -> {
+                check.cancel(false);
+                ended(begun, Boolean.TRUE.equals(written), failure);
+            });
         }
     }
 
+    /** Returns false for an outline whose record the grid has lost. */
+    private boolean write(ChildStore store, Attempt attempt) {
+        ChildRecord wanted = attempt.record;
+        if (wanted == null) {
+            store.forget(attempt.unsaved.name);
+            return true;
+        }
+        ChildRecord whole = Outline.is(wanted) ? grid.apply(wanted.name()) : wanted;
+        if (whole == null || whole.unreadable()) {
+            return false;
+        }
+        store.save(describe(Outline.requireWhole(whole)));
+        return !isNewer(wanted, whole);
+    }
+
     private synchronized @Nullable Attempt begin() {
-        Unsaved next = unavailable != null || attempts.size() >= AT_ONCE ? null : ready.poll();
+        Unsaved next = unavailable != null || attempts.size() >= AT_ONCE ? null : takeNext();
         if (next == null) {
             return null;
         }
@@ -249,13 +278,30 @@ final class StoreClient {
         return attempt;
     }
 
+    private @Nullable Unsaved takeNext() {
+        while (!ready.isEmpty() && isOutline(ready.element().record)) {
+            postponed.add(ready.remove());
+        }
+        if (postponed.isEmpty()
+                || attempts.stream().filter(each -> isOutline(each.record)).count() >= OUTLINES_AT_ONCE) {
+            return ready.poll();
+        }
+        Unsaved oldest = postponed.iterator().next();
+        postponed.remove(oldest);
+        return oldest;
+    }
+
+    private static boolean isOutline(@Nullable ChildRecord record) {
+        return record != null && Outline.is(record);
+    }
+
     private synchronized boolean isUnderWay(Attempt attempt) {
         return attempts.contains(attempt);
     }
 
-    private void ended(Attempt attempt, @Nullable Throwable failure) {
+    private void ended(Attempt attempt, boolean written, @Nullable Throwable failure) {
         if (failure == null) {
-            saved(attempt);
+            saved(attempt, written);
         } else {
             ask().whenCompleteAsync(
                             (noAnswer, never) -> {
@@ -267,7 +313,7 @@ final class StoreClient {
         }
     }
 
-    private void saved(Attempt attempt) {
+    private void saved(Attempt attempt, boolean written) {
         synchronized (this) {
             heardMillis = time.millis();
             if (!attempts.remove(attempt)) {
@@ -275,6 +321,7 @@ final class StoreClient {
             }
             Unsaved entry = attempt.unsaved;
             entry.refusals = 0;
+            entry.problem = null;
             unsaved.remove(entry.name);
             if (entry.record == attempt.record) {
                 attempt.waiters.addAll(entry.waiters);
@@ -284,19 +331,21 @@ final class StoreClient {
                 ready.add(entry);
             }
         }
-        attempt.waiters.forEach(waiter -> waiter.saved().complete(true));
+        attempt.waiters.forEach(waiter -> waiter.saved().complete(written));
         saveReady();
     }
 
     /** The store answers, but refused this record. */
     private void refused(Attempt attempt, Throwable failure) {
         Unsaved entry = attempt.unsaved;
+        String problem = failure(entry.name, failure).getMessage();
         int refusals;
         synchronized (this) {
             if (!attempts.remove(attempt)) {
                 return;
             }
             refusals = entry.refusals++;
+            entry.problem = problem;
             if (entry.record == attempt.record) {
                 attempt.waiters.addAll(entry.waiters);
                 entry.waiters = new ArrayList<>();
@@ -310,9 +359,7 @@ final class StoreClient {
             }
         }
         if (refusals == 0) {
-            LOG.warn(
-                    "{}; this is repeated until the record is saved",
-                    failure(entry.name, failure).getMessage());
+            LOG.warn("{}; this is repeated until the record is saved", problem);
         }
         answer(attempt.waiters, failure);
         calls.later(FIRST_RETRY_MILLIS << Math.min(refusals, MOST_DOUBLINGS), () -> retry(entry));
@@ -345,7 +392,9 @@ final class StoreClient {
 
     private RecordStoreException failure(String name, Throwable cause) {
         return new RecordStoreException(
-                "the store of node " + node + " did not save the record of child '" + name + "': " + cause, cause);
+                "the store of node " + node + " did not save the record of child '" + name + "': "
+                        + StoreCalls.explain(cause),
+                cause);
     }
 
     // ---- check whether the store answers
@@ -443,7 +492,7 @@ final class StoreClient {
                     "the store of node {} does not answer; children keep running, and changes are saved"
                             + " when it answers again: {}",
                     node,
-                    failure.toString());
+                    StoreCalls.explain(failure));
         }
         unavailable = failure;
         for (Attempt attempt : attempts) {
@@ -490,7 +539,16 @@ final class StoreClient {
         return new NodeReport.Store(
                 unsaved.size(),
                 behind ? Instant.now().minusMillis(now - since) : null,
-                unavailable == null ? null : unavailable.toString());
+                unavailable == null ? oldestRefusal() : StoreCalls.explain(unavailable));
+    }
+
+    private @Nullable String oldestRefusal() {
+        for (Unsaved entry : unsaved.values()) {
+            if (entry.problem != null) {
+                return entry.problem;
+            }
+        }
+        return null;
     }
 
     // ---- helpers

@@ -75,7 +75,8 @@ final class StoreReader {
     private void requireAnswer() {
         Throwable noAnswer = await(ask.get());
         if (noAnswer != null) {
-            throw new RecordStoreException("the store of node " + node + " does not answer: " + noAnswer, noAnswer);
+            throw new RecordStoreException(
+                    "the store of node " + node + " does not answer: " + StoreCalls.explain(noAnswer), noAnswer);
         }
     }
 
@@ -101,7 +102,8 @@ final class StoreReader {
             throw new RecordStoreException("interrupted while node " + node + " read its store", e);
         } catch (ExecutionException | TimeoutException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new RecordStoreException("the store of node " + node + " cannot be read: " + cause, cause);
+            throw new RecordStoreException(
+                    "the store of node " + node + " cannot be read: " + StoreCalls.explain(cause), cause);
         }
     }
 

@@ -116,6 +116,11 @@ public record StoredSpec(
                 type, name, NOTHING, restart, shutdown, intensity, pin, passivateMillis, Set.of(), List.of(), false);
     }
 
+    StoredSpec withArguments(byte[] newArguments) {
+        return new StoredSpec(
+                type, name, newArguments, restart, shutdown, intensity, pin, passivateMillis, answers, runs, paused);
+    }
+
     /** A copy with another preferred or required node. */
     StoredSpec pinned(@Nullable NodePin newPin) {
         return new StoredSpec(
