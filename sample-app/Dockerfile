@@ -25,4 +25,5 @@ ENV MANAGEMENT_ENDPOINT_SUPERVISOR_ACCESS=read_only
 # -e TICKERWALL_OPENBUTTONS=true lets everybody who reaches port 8080 stop and kill nodes.
 # Without a shell in between, so that SIGTERM reaches the application, whose children then move to other nodes.
 # A process without memory must end: its node would stay a member that does nothing.
-ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-jar", "sample-app.jar"]
+# Without MaxRAMPercentage, the heap gets only a quarter of the memory of the container.
+ENTRYPOINT ["java", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "sample-app.jar"]

@@ -60,8 +60,9 @@ spec:
             capabilities:
               drop: [ALL]
           env:
+            # Without MaxRAMPercentage, the heap gets only a quarter of the memory limit.
             - name: JAVA_TOOL_OPTIONS # ends the process when it is out of memory, so that Kubernetes starts it again
-              value: -XX:+ExitOnOutOfMemoryError
+              value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
               value: rooms
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_KUBERNETES_SERVICEDNS

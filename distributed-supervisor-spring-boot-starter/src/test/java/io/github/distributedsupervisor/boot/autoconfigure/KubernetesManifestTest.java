@@ -111,7 +111,8 @@ class KubernetesManifestTest {
                 .isEqualTo(true);
         assertThat(ofContainer("securityContext", "allowPrivilegeEscalation")).isEqualTo(false);
         assertThat((List<?>) ofContainer("env"))
-                .anyMatch(variable -> String.valueOf(at(variable, "value")).contains("-XX:+ExitOnOutOfMemoryError"));
+                .anyMatch(variable -> String.valueOf(at(variable, "value")).contains("-XX:+ExitOnOutOfMemoryError"))
+                .anyMatch(variable -> String.valueOf(at(variable, "value")).contains("-XX:MaxRAMPercentage="));
     }
 
     @Test
