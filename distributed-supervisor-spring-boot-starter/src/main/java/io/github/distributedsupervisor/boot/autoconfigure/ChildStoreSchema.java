@@ -1,31 +1,146 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Store;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
-import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.StringUtils;
 
-/** Creates the table of the store, if the properties say so. */
+/** Creates the table of the store, if the properties say so, and checks that it exists. */
 final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(ChildStoreSchema.class);
+    private static final String PLATFORM = "@@platform@@";
+    private static final String OF_LIBRARY = "classpath:io/github/distributedsupervisor/boot/store/";
+    private static final int ATTEMPTS = 5;
+    private static final long PAUSE_MILLIS = 200;
+
+    private final Store store;
+    private final DatabaseInitializationSettings settings;
+    private final JdbcTemplate jdbc;
+    /** The script that should have run, but that the library does not have. */
+    private @Nullable String missingScript;
+
     ChildStoreSchema(DataSource dataSource, Store store) {
-        super(dataSource, settings(dataSource, store));
+        this(dataSource, store, new DatabaseInitializationSettings());
     }
 
-    private static DatabaseInitializationSettings settings(DataSource dataSource, Store store) {
-        PlatformPlaceholderDatabaseDriverResolver resolver =
-                new PlatformPlaceholderDatabaseDriverResolver().withDriverPlatform(DatabaseDriver.MARIADB, "mysql");
-        DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
-        settings.setSchemaLocations(
-                StringUtils.hasText(store.platform())
-                        ? resolver.resolveAll(store.platform(), store.schema())
-                        : resolver.resolveAll(dataSource, store.schema()));
-        settings.setMode(
-                DatabaseInitializationMode.valueOf(store.initializeSchema().name()));
-        return settings;
+    private ChildStoreSchema(DataSource dataSource, Store store, DatabaseInitializationSettings settings) {
+        super(dataSource, settings);
+        this.store = store;
+        this.settings = settings;
+        this.jdbc = new JdbcTemplate(dataSource);
+    }
+
+    /** Looks for the script only when it is to run. The superclass would insist on it in every mode. */
+    @Override
+    public boolean initializeDatabase() {
+        InitializeSchema mode = store.initializeSchema();
+        if (mode == InitializeSchema.NEVER || (mode == InitializeSchema.EMBEDDED && !isEmbeddedDatabase())) {
+            return false;
+        }
+        String script =
+                store.schema().contains(PLATFORM) ? store.schema().replace(PLATFORM, platform()) : store.schema();
+        if (script.startsWith(OF_LIBRARY)
+                && !new DefaultResourceLoader(ChildStoreSchema.class.getClassLoader())
+                        .getResource(script)
+                        .exists()) {
+            missingScript = script; // the application may create the table in another way
+            return false;
+        }
+        settings.setSchemaLocations(List.of(script));
+        settings.setMode(DatabaseInitializationMode.ALWAYS);
+        return super.initializeDatabase();
+    }
+
+    private String platform() {
+        if (StringUtils.hasText(store.platform())) {
+            return store.platform();
+        }
+        DatabaseDriver driver = DatabaseDriver.fromProductName(JdbcUtils.commonDatabaseName(product()));
+        return (driver == DatabaseDriver.MARIADB ? DatabaseDriver.MYSQL : driver).getId();
+    }
+
+    private String product() {
+        return Objects.requireNonNull(jdbc.execute((ConnectionCallback<String>)
+                connection -> connection.getMetaData().getDatabaseProductName()));
+    }
+
+    /**
+     * Even {@code CREATE TABLE IF NOT EXISTS} can fail when another node runs it at the same moment. It also fails for a
+     * user who may not create tables. Neither matters if the table exists afterwards.
+     */
+    @Override
+    protected void runScripts(Scripts scripts) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                super.runScripts(scripts);
+                return;
+            } catch (ScriptStatementFailedException e) {
+                if (whyNoTable() == null) {
+                    LOGGER.info(
+                            "The table '{}' exists, although its script has failed here: {}",
+                            store.table(),
+                            NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+                    return;
+                }
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+            }
+        }
+    }
+
+    /**
+     * Checks that the table exists. Without it, no child could start, and the application would notice that only later.
+     */
+    void requireTable() {
+        DataAccessException why = whyNoTable();
+        if (why == null) {
+            return;
+        }
+        String noTable = "The database has no table '" + store.table()
+                + "', in which the children are to be kept, or does not let the application read it: "
+                + NestedExceptionUtils.getMostSpecificCause(why).getMessage();
+        if (missingScript != null) {
+            throw new InvalidSupervisorSetupException(
+                    noTable + ". The database is " + product() + ", and the library has no script " + missingScript,
+                    "Set distributed-supervisor.store.platform=generic if the database has the types BOOLEAN and BLOB."
+                            + " Otherwise set distributed-supervisor.store.schema to a script of your own, or create"
+                            + " the table yourself.",
+                    why);
+        }
+        throw new InvalidSupervisorSetupException(
+                noTable,
+                "Set distributed-supervisor.store.initialize-schema=always to have it created, or create it yourself with"
+                        + " a script of io/github/distributedsupervisor/boot/store.",
+                why);
+    }
+
+    private @Nullable DataAccessException whyNoTable() {
+        try {
+            jdbc.query("SELECT child_name, content FROM " + store.table() + " WHERE 1 = 0", row -> {});
+            return null;
+        } catch (DataAccessException e) {
+            return e;
+        }
     }
 }

@@ -15,21 +15,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
-import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Stores each child in a row. Uses only SQL that every database understands. */
+/** Stores each child in a row. Uses only SQL that every database understands, and what {@link Durability} adds. */
 final class JdbcChildStore implements ChildStore {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(JdbcChildStore.class);
     private static final String OWNER = " WHERE cluster_name = ? AND supervisor_name = ?";
     /**
      * The time limit for an answer of the database. After this time the supervisor does not wait any more, so the
@@ -38,36 +30,21 @@ final class JdbcChildStore implements ChildStore {
     private static final int SECONDS = 10;
 
     private static final int SECONDS_FOR_ALL_NAMES = 30;
-    private static final int UNKNOWN = -1;
     private static final String CHILD = OWNER + " AND child_name = ?";
 
-    private final JdbcTemplate jdbc;
+    private final StoreConnections connections;
+    private final Durability durability;
     private final String table;
     private final String cluster;
     private final String supervisor;
 
-    JdbcChildStore(JdbcTemplate jdbc, String table, String cluster, String supervisor) {
-        this.jdbc = jdbc;
+    JdbcChildStore(
+            StoreConnections connections, Durability durability, String table, String cluster, String supervisor) {
+        this.connections = connections;
+        this.durability = durability;
         this.table = table;
         this.cluster = cluster;
         this.supervisor = supervisor;
-    }
-
-    /**
-     * Checks that the table exists. Without it, no child could start, and the application would notice that only later.
-     */
-    static void requireTable(JdbcTemplate jdbc, String table) {
-        try {
-            jdbc.query("SELECT child_name, content FROM " + table + " WHERE 1 = 0", row -> {});
-        } catch (BadSqlGrammarException e) {
-            throw new InvalidSupervisorSetupException(
-                    "The database has no table '" + table
-                            + "', in which the children are to be kept, or does not let the application read it: "
-                            + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
-                    "Set distributed-supervisor.store.initialize-schema=always to have it created, or create it yourself with"
-                            + " a script of io/github/distributedsupervisor/boot/store.",
-                    e);
-        }
     }
 
     @Override
@@ -113,14 +90,16 @@ final class JdbcChildStore implements ChildStore {
     }
 
     private void saveOnce(StoredChild child) {
-        inTransaction(connection -> {
-            if (update(connection, child)) {
-                return true;
+        connections.use(SECONDS, connection -> {
+            if (!update(connection, child)) {
+                commit(connection); // MySQL and MariaDB lock the place of a missing row, so two inserts could deadlock
+                if (!isNewerThere(connection, child)) {
+                    insert(connection, child);
+                }
             }
-            if (!connection.getAutoCommit()) {
-                connection.commit(); // MySQL and MariaDB lock the place of a missing row, so two inserts could deadlock
-            }
-            return isNewerThere(connection, child) || insert(connection, child);
+            commit(connection);
+            durability.afterCommit(connection);
+            return true;
         });
     }
 
@@ -129,11 +108,11 @@ final class JdbcChildStore implements ChildStore {
         String sql = "UPDATE " + table + " SET child_type = ?, phase = ?, removed = ?, incarnation = ?, revision = ?,"
                 + " updated_at = ?, content = ?" + CHILD
                 + " AND (incarnation < ? OR (incarnation = ? AND revision <= ?))";
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
+        try (PreparedStatement update = connection.prepareStatement(durability.statement(sql))) {
             int next = describe(update, child, 1);
             next = set(update, next, cluster, supervisor, child.name());
             set(update, next, child.incarnation(), child.incarnation(), child.revision());
-            return update.executeUpdate() > 0;
+            return update.execute() ? update.getResultSet().next() : update.getUpdateCount() > 0;
         }
     }
 
@@ -151,14 +130,14 @@ final class JdbcChildStore implements ChildStore {
         }
     }
 
-    private boolean insert(Connection connection, StoredChild child) throws SQLException {
+    private void insert(Connection connection, StoredChild child) throws SQLException {
         String sql =
                 "INSERT INTO " + table + " (child_type, phase, removed, incarnation, revision, updated_at, content,"
                         + " cluster_name, supervisor_name, child_name) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
+        try (PreparedStatement insert = connection.prepareStatement(durability.statement(sql))) {
             int next = describe(insert, child, 1);
             set(insert, next, cluster, supervisor, child.name());
-            return insert.executeUpdate() > 0;
+            insert.execute();
         }
     }
 
@@ -176,39 +155,18 @@ final class JdbcChildStore implements ChildStore {
         return inTransaction(SECONDS, action);
     }
 
-    /** Runs an action and commits, because a pool may be configured without auto-commit. */
     private <T> T inTransaction(int seconds, ConnectionCallback<T> action) {
-        T result = jdbc.execute((ConnectionCallback<T>) connection -> {
-            int usual = limitAnswers(connection, (int) TimeUnit.SECONDS.toMillis(seconds));
-            try {
-                T done = action.doInConnection(connection);
-                if (!connection.getAutoCommit()) {
-                    connection.commit();
-                }
-                return done;
-            } finally {
-                if (usual != UNKNOWN) {
-                    limitAnswers(connection, usual);
-                }
-            }
+        return connections.use(seconds, connection -> {
+            T done = action.doInConnection(connection);
+            commit(connection);
+            return done;
         });
-        return Objects.requireNonNull(result);
     }
 
-    /**
-     * Limits how long a connection waits for an answer. Otherwise it would take many minutes until the operating system
-     * notices that a database is gone.
-     *
-     * @return the previous limit; {@link #UNKNOWN} when the driver has none or the connection is broken
-     */
-    private static int limitAnswers(Connection connection, int millis) {
-        try {
-            int before = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, millis);
-            return before;
-        } catch (SQLException | AbstractMethodError e) {
-            LOGGER.trace("No limit for answers of the database", e);
-            return UNKNOWN;
+    /** A pool may be configured without auto-commit. */
+    private static void commit(Connection connection) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            connection.commit();
         }
     }
 

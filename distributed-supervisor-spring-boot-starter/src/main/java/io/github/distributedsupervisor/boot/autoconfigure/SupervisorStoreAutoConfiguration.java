@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
@@ -28,23 +29,41 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @EnableConfigurationProperties(SupervisorProperties.class)
 class SupervisorStoreAutoConfiguration {
 
+    private final DataSource dataSource;
+    private final boolean onlyForStore;
+
+    SupervisorStoreAutoConfiguration(DataSource ofApplication, BeanFactory beanFactory) {
+        this.onlyForStore = beanFactory.containsBean(StoreConnections.DATA_SOURCE_BEAN);
+        this.dataSource =
+                onlyForStore ? beanFactory.getBean(StoreConnections.DATA_SOURCE_BEAN, DataSource.class) : ofApplication;
+    }
+
     @Bean
-    ChildStoreSchema childStoreSchema(DataSource dataSource, SupervisorProperties properties) {
+    ChildStoreSchema childStoreSchema(SupervisorProperties properties) {
         return new ChildStoreSchema(dataSource, properties.store());
+    }
+
+    @Bean
+    StoreConnections childStoreConnections() {
+        return new StoreConnections(dataSource);
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
-            DataSource dataSource,
+            ChildStoreSchema schema,
+            StoreConnections connections,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
         VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        schema.requireTable();
         String table = properties.store().table();
-        JdbcChildStore.requireTable(jdbc, table);
-        return (cluster, supervisor) -> new JdbcChildStore(jdbc, table, cluster, supervisor);
+        Durability durability = Durability.prepare(new JdbcTemplate(dataSource), table);
+        if (!onlyForStore) {
+            connections.separate();
+        }
+        return (cluster, supervisor) -> new JdbcChildStore(connections, durability, table, cluster, supervisor);
     }
 
     private static boolean isOfSpringBoot(ConfigurableListableBeanFactory beanFactory) {
@@ -71,7 +90,7 @@ class SupervisorStoreAutoConfiguration {
     static final class HazelcastDependsOnStore extends AbstractDependsOnBeanFactoryPostProcessor {
 
         HazelcastDependsOnStore() {
-            super(HazelcastInstance.class, DataSource.class);
+            super(HazelcastInstance.class, DataSource.class, StoreConnections.class);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import java.sql.DatabaseMetaData;
-import java.util.Locale;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +17,8 @@ import org.springframework.util.StringUtils;
 final class VolatileDatabase {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(VolatileDatabase.class);
+    private static final Pattern IN_MEMORY =
+            Pattern.compile("(?i)jdbc:(h2:(file:)?(nio)?mem(FS|LZF)?|hsqldb:mem|derby:memory|sqlite::memory):");
 
     private VolatileDatabase() {}
 
@@ -44,10 +46,7 @@ final class VolatileDatabase {
     }
 
     static boolean isInMemory(String url) {
-        String lower = url.toLowerCase(Locale.ROOT);
-        return lower.startsWith("jdbc:h2:mem:")
-                || lower.startsWith("jdbc:hsqldb:mem:")
-                || lower.startsWith("jdbc:derby:memory:");
+        return IN_MEMORY.matcher(url).lookingAt();
     }
 
     private static String urlOf(DataSource dataSource) {

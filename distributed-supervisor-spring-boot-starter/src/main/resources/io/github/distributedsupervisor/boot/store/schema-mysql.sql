@@ -10,4 +10,4 @@ CREATE TABLE IF NOT EXISTS supervised_child (
   updated_at      DATETIME(3)  NOT NULL,
   content         LONGBLOB NOT NULL,
   CONSTRAINT supervised_child_pk PRIMARY KEY (cluster_name, supervisor_name, child_name)
-) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+) ENGINE = InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

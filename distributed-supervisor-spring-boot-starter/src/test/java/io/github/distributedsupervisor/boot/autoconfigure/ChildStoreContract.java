@@ -85,7 +85,9 @@ abstract class ChildStoreContract {
                 "classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql",
                 null);
         new ChildStoreSchema(dataSource, properties).initializeDatabase();
-        return new JdbcChildStore(new JdbcTemplate(dataSource), properties.table(), clusterName, "rooms");
+        Durability durability = Durability.prepare(new JdbcTemplate(dataSource), properties.table());
+        return new JdbcChildStore(
+                new StoreConnections(dataSource), durability, properties.table(), clusterName, "rooms");
     }
 
     private static StoredChild child(long incarnation, long revision, boolean removed, int content) {

@@ -15,7 +15,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.mockito.InOrder;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 class JdbcChildStoreTest {
 
@@ -26,7 +25,8 @@ class JdbcChildStoreTest {
         when(pool.getConnection()).thenReturn(connection);
         when(connection.getNetworkTimeout()).thenReturn(77_000);
         when(connection.prepareStatement(anyString())).thenThrow(new SQLException("read timed out"));
-        JdbcChildStore store = new JdbcChildStore(new JdbcTemplate(pool), "children", "cluster", "supervisor");
+        JdbcChildStore store =
+                new JdbcChildStore(new StoreConnections(pool), Durability.COMMIT, "children", "cluster", "supervisor");
 
         assertThatThrownBy(() -> store.load(List.of("ann"))).isInstanceOf(DataAccessException.class);
 

@@ -30,7 +30,7 @@ class PostgresChildStoreIT extends ChildStoreContract {
     /** If a node dies sooner than this after the start of a child, the child is suspected of killing it. */
     private static final long RAN_WELL_MILLIS = 3_000;
 
-    private static final String URL = System.getProperty("postgres.url", "");
+    private static final String URL = System.getProperty("postgres.url", System.getProperty("postgresql.url", ""));
     private static PostgreSQLContainer container;
 
     @BeforeAll

@@ -1,0 +1,106 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Passes connections on to the database of a test, and breaks them when told to. New connections always work. */
+final class Relay implements AutoCloseable {
+
+    private final String url;
+    private final URI database;
+    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger roundTrips = new AtomicInteger();
+
+    /** @param url a JDBC URL with a host and a port */
+    Relay(String url) throws IOException {
+        this.url = url;
+        this.database = URI.create(url.substring("jdbc:".length()));
+        threads.execute(this::accept);
+    }
+
+    String url() {
+        return url.replace(database.getAuthority(), "127.0.0.1:" + server.getLocalPort());
+    }
+
+    int roundTrips() {
+        return roundTrips.get();
+    }
+
+    /** Closes the open connections. */
+    void cut() {
+        sockets.forEach(this::end);
+    }
+
+    /** The open connections stay open, but nothing arrives any more. */
+    void silence() {
+        silent.addAll(sockets);
+    }
+
+    private void accept() {
+        try {
+            while (!server.isClosed()) {
+                Socket client = server.accept();
+                sockets.add(client);
+                Socket target = new Socket(database.getHost(), database.getPort());
+                sockets.add(target);
+                AtomicBoolean asked = new AtomicBoolean();
+                threads.execute(() -> copy(client, target, () -> {
+                    if (!asked.getAndSet(true)) {
+                        roundTrips.incrementAndGet();
+                    }
+                }));
+                threads.execute(() -> copy(target, client, () -> asked.set(false)));
+            }
+        } catch (IOException closed) {
+            cut();
+        }
+    }
+
+    private void copy(Socket from, Socket to, Runnable beforeEachPart) {
+        byte[] buffer = new byte[1 << 16];
+        try {
+            to.setTcpNoDelay(true);
+            for (int size = from.getInputStream().read(buffer);
+                    size >= 0;
+                    size = from.getInputStream().read(buffer)) {
+                if (!silent.contains(from)) {
+                    beforeEachPart.run();
+                    to.getOutputStream().write(buffer, 0, size);
+                }
+            }
+        } catch (IOException broken) {
+            // the other side is ended below
+        } finally {
+            end(from);
+            end(to);
+        }
+    }
+
+    private void end(Socket socket) {
+        try {
+            sockets.remove(socket);
+            socket.close();
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        cut();
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,30 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** Runs applications that have a store but no supervisor. */
+final class StoreContexts {
+
+    private StoreContexts() {}
+
+    static ApplicationContextRunner runner() {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class))
+                .withPropertyValues("distributed-supervisor.store.type=jdbc");
+    }
+
+    static ChildStore storeOf(ApplicationContext context, String cluster) {
+        return context.getBean(ChildStores.class).storeOf(cluster, "rooms");
+    }
+
+    /** A record whose content is its revision. */
+    static StoredChild ann(int revision) {
+        return new StoredChild("ann", "room", "RUNNING", false, 1, revision, new byte[] {(byte) revision});
+    }
+}
