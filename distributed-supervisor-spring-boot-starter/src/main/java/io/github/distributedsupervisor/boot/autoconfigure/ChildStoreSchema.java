@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Store;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
@@ -17,7 +16,6 @@ import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
 import org.springframework.jdbc.support.JdbcUtils;
@@ -52,12 +50,12 @@ final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
     /** Looks for the script only when it is to run. The superclass would insist on it in every mode. */
     @Override
     public boolean initializeDatabase() {
+        String product = product(); // first, because the other checks take a failed connection for an answer
         InitializeSchema mode = store.initializeSchema();
         if (mode == InitializeSchema.NEVER || (mode == InitializeSchema.EMBEDDED && !isEmbeddedDatabase())) {
             return false;
         }
-        String script =
-                store.schema().contains(PLATFORM) ? store.schema().replace(PLATFORM, platform()) : store.schema();
+        String script = store.schema().replace(PLATFORM, platform(product));
         if (script.startsWith(OF_LIBRARY)
                 && !new DefaultResourceLoader(ChildStoreSchema.class.getClassLoader())
                         .getResource(script)
@@ -70,17 +68,16 @@ final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
         return super.initializeDatabase();
     }
 
-    private String platform() {
+    private String platform(String product) {
         if (StringUtils.hasText(store.platform())) {
             return store.platform();
         }
-        DatabaseDriver driver = DatabaseDriver.fromProductName(JdbcUtils.commonDatabaseName(product()));
+        DatabaseDriver driver = DatabaseDriver.fromProductName(JdbcUtils.commonDatabaseName(product));
         return (driver == DatabaseDriver.MARIADB ? DatabaseDriver.MYSQL : driver).getId();
     }
 
     private String product() {
-        return Objects.requireNonNull(jdbc.execute((ConnectionCallback<String>)
-                connection -> connection.getMetaData().getDatabaseProductName()));
+        return FirstConnection.to(getDataSource()).product();
     }
 
     /**

@@ -4,11 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
@@ -46,10 +46,9 @@ enum Durability {
     void afterCommit(Connection connection) throws SQLException {}
 
     /** Prepares a database, and warns about settings with which it can still lose commits. */
-    static Durability prepare(JdbcTemplate jdbc, String table) {
-        String product = jdbc.execute((ConnectionCallback<String>)
-                connection -> connection.getMetaData().getDatabaseProductName());
-        return switch (String.valueOf(product)) {
+    static Durability prepare(DataSource dataSource, String table) {
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        return switch (FirstConnection.to(dataSource).product()) {
             case "H2" -> ofH2(jdbc);
             case "PostgreSQL" -> ofPostgres(jdbc, table);
             case "MariaDB", "MySQL" -> ofMysql(jdbc, table);

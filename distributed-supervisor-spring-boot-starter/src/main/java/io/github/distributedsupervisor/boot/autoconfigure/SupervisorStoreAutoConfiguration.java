@@ -59,7 +59,7 @@ class SupervisorStoreAutoConfiguration {
         VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         schema.requireTable();
         String table = properties.store().table();
-        Durability durability = Durability.prepare(new JdbcTemplate(dataSource), table);
+        Durability durability = Durability.prepare(dataSource, table);
         if (!onlyForStore) {
             connections.separate();
         }

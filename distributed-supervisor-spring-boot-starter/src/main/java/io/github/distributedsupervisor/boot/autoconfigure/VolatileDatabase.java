@@ -1,14 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import java.sql.DatabaseMetaData;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.jdbc.support.MetaDataAccessException;
 import org.springframework.util.StringUtils;
 
 /**
@@ -27,7 +23,7 @@ final class VolatileDatabase {
      * configured.
      */
     static void refuse(DataSource dataSource, boolean ofSpringBoot, Environment environment) {
-        String url = urlOf(dataSource);
+        String url = FirstConnection.to(dataSource).url();
         if (!isInMemory(url)) {
             return;
         }
@@ -47,18 +43,5 @@ final class VolatileDatabase {
 
     static boolean isInMemory(String url) {
         return IN_MEMORY.matcher(url).lookingAt();
-    }
-
-    private static String urlOf(DataSource dataSource) {
-        try {
-            String url = JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getURL);
-            return url == null ? "" : url;
-        } catch (MetaDataAccessException e) {
-            throw new InvalidSupervisorSetupException(
-                    "The database that is to keep the children cannot be reached: "
-                            + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
-                    "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
-                    e);
-        }
     }
 }

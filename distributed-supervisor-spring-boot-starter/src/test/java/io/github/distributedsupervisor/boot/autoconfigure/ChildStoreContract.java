@@ -85,7 +85,7 @@ abstract class ChildStoreContract {
                 "classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql",
                 null);
         new ChildStoreSchema(dataSource, properties).initializeDatabase();
-        Durability durability = Durability.prepare(new JdbcTemplate(dataSource), properties.table());
+        Durability durability = Durability.prepare(dataSource, properties.table());
         return new JdbcChildStore(
                 new StoreConnections(dataSource), durability, properties.table(), clusterName, "rooms");
     }

@@ -12,7 +12,10 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.h2.api.ErrorCode;
+import org.h2.message.DbException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +87,25 @@ class ChildStoreSchemaTest {
                                     .hasMessageContaining(product);
                             assertThat(failure.action()).contains("store.platform=generic", "store.schema");
                         }));
+    }
+
+    @Test
+    void waitsForProcessesThatOpenTheSameH2File() {
+        AtomicInteger attempts = new AtomicInteger();
+        DataSource contested = new DriverManagerDataSource(url) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (attempts.incrementAndGet() <= 2) {
+                    throw DbException.getJdbcSQLException(
+                            ErrorCode.ERROR_OPENING_DATABASE_1, "Lock file recently modified");
+                }
+                return super.getConnection();
+            }
+        };
+
+        StoreContexts.runner()
+                .withBean(DataSource.class, () -> contested)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Reaches the database of the store while the application starts. */
+final class FirstConnection {
+
+    /** The error code of H2 when processes open a file at the same moment. H2 itself has waited before. */
+    private static final int OPENED_BY_OTHERS = 8_000;
+
+    private static final int ATTEMPTS = 5;
+
+    private FirstConnection() {}
+
+    /** What a database says about itself; empty where it says nothing. */
+    record Database(String product, String url) {}
+
+    static Database to(DataSource dataSource) {
+        for (int attempt = 1; ; attempt++) {
+            try (Connection connection = dataSource.getConnection()) {
+                return new Database(
+                        Objects.requireNonNullElse(connection.getMetaData().getDatabaseProductName(), ""),
+                        Objects.requireNonNullElse(connection.getMetaData().getURL(), ""));
+            } catch (SQLException e) {
+                if (e.getErrorCode() != OPENED_BY_OTHERS || attempt == ATTEMPTS) {
+                    throw new InvalidSupervisorSetupException(
+                            "The database that is to keep the children cannot be reached: "
+                                    + NestedExceptionUtils.getMostSpecificCause(e)
+                                            .getMessage(),
+                            "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
+                            e);
+                }
+            }
+        }
+    }
+}
