@@ -110,7 +110,7 @@ class LargeRecordsTest {
             assertHoards(again);
         }
 
-        assertThat(measured.largestRead()).hasValueBetween(SIZE, NAMES.size() * SIZE);
+        assertThat(measured.largestRead()).hasValueBetween(SIZE, 4 << 20);
     }
 
     private record Measured(ChildStore store, AtomicLong largestRead) implements ChildStore {
