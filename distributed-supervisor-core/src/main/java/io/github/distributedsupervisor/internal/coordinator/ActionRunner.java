@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Outline;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -196,11 +195,11 @@ public final class ActionRunner {
     }
 
     /**
-     * Runs a step that needs the state and the arguments in a record. If the pass has read only an {@link Outline}, reads
+     * Runs a step that needs the state and the arguments in a record. If the pass has read only an outline, reads
      * the record again and runs the step on the executor, unless the record has changed.
      */
     private void withWhole(ChildRecord record, Executor executor, Consumer<ChildRecord> step) {
-        if (!Outline.is(record)) {
+        if (!record.isOutline()) {
             step.accept(record);
             return;
         }
@@ -235,7 +234,7 @@ public final class ActionRunner {
         };
         ChildRecord record = assign.record();
         if (assign.hostDied()
-                && !Outline.is(record)
+                && !record.isOutline()
                 && assign.node().equals(context.directory().self())) {
             CoordinatedRecords.goOn(
                     () -> claims.claimIfFree(record, record.incarnation(), reasonOf(assign), done), done);

@@ -51,6 +51,10 @@ public record ChildRecord(
 
     private static final int RUN_BYTES = 100;
     private static final int FAILURE_BYTES = 4_000;
+    /** An outline keeps a state or arguments up to this size, because a second read would cost more than the copy. */
+    private static final int OUTLINE_BYTES = 1_024;
+    /** Recognized by its identity. */
+    private static final byte[] LEFT_OUT = new byte[0];
 
     public String name() {
         return spec.name();
@@ -98,6 +102,38 @@ public record ChildRecord(
                 + (state == null ? 0 : state.length)
                 + RUN_BYTES * spec.runs().size()
                 + FAILURE_BYTES * history.lastFailures().size();
+    }
+
+    /** This record without a large state and large arguments. A small record is returned as it is. */
+    ChildRecord outline() {
+        if (!live() || !(isLarge(spec.arguments()) || isLarge(state))) {
+            return this;
+        }
+        return withSpec(isLarge(spec.arguments()) ? spec.withArguments(LEFT_OUT) : spec)
+                .with(incarnation, established, isLarge(state) ? LEFT_OUT : state, history)
+                .numbered(revision, changeId, incarnation);
+    }
+
+    private static boolean isLarge(byte @Nullable [] bytes) {
+        return bytes != null && bytes.length > OUTLINE_BYTES;
+    }
+
+    /**
+     * Whether the state or the arguments are left out. Reads of many records return such outlines, because a node may
+     * have no room for a second copy of all states. An outline is enough to decide about a child, but it cannot be
+     * written: {@link Registry#read} returns the whole record.
+     */
+    public boolean isOutline() {
+        return state == LEFT_OUT || spec.arguments() == LEFT_OUT;
+    }
+
+    /** Guards each write, because it would destroy what an outline leaves out. */
+    ChildRecord requireWhole() {
+        if (isOutline()) {
+            throw new IllegalArgumentException("the record of child '" + name()
+                    + "' was read without its state or arguments; read it by its name before it is written");
+        }
+        return this;
     }
 
     public boolean hostedBy(String member) {

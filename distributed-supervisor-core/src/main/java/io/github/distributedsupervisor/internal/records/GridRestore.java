@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.PartitionService;
+import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ final class GridRestore {
         int copied = 0;
         while (portions.hasNext()) {
             Collection<ChildRecord> found = store.load(portions.next()).values();
-            found.forEach(portions::count);
+            found.forEach(record -> portions.count(record.bytes()));
             found.removeIf(record -> !replaces(record, tombstones.get(record.name())));
             put(found, record -> tombstones.get(record.name()));
             copied += found.size();
@@ -107,7 +108,7 @@ final class GridRestore {
         while (portions.hasNext()) {
             List<String> names = portions.next();
             Map<String, ChildRecord> found = store.load(names);
-            found.values().forEach(portions::count);
+            found.values().forEach(record -> portions.count(record.bytes()));
             for (String name : names) {
                 if (!found.containsKey(name)) {
                     submit(name, new CompareAndSet(expected.get(name), null)).get(CHUNK_SECONDS, TimeUnit.SECONDS);

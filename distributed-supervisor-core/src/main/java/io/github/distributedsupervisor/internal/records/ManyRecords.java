@@ -7,6 +7,7 @@ import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
+import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads many records from the grid at once. Blocks. An unreadable record is returned as a placeholder in phase {@link
- * Phase#UNREADABLE}. A large record is returned as an {@link Outline}, and only a few of them are whole at a time.
+ * Phase#UNREADABLE}. A large record is returned as an outline, and only a few of them are whole at a time.
  */
 final class ManyRecords {
 
@@ -61,7 +62,7 @@ final class ManyRecords {
         }
         List<ChildRecord> records = new ArrayList<>();
         if (!here.isEmpty()) { // Hazelcast copies a value of this member only when the iterator reaches it
-            readPartitions(here, record -> records.add(Outline.of(record)));
+            readPartitions(here, record -> records.add(record.outline()));
         }
         records.addAll(inPortions(elsewhere.values(), this::readPartitions));
         return records;
@@ -84,7 +85,10 @@ final class ManyRecords {
         List<ChildRecord> records = new ArrayList<>();
         Portions<K> portions = new Portions<>(keys, Integer.MAX_VALUE);
         while (portions.hasNext()) {
-            reader.accept(new HashSet<>(portions.next()), record -> records.add(Outline.of(portions.count(record))));
+            reader.accept(new HashSet<>(portions.next()), record -> {
+                portions.count(record.bytes());
+                records.add(record.outline());
+            });
         }
         return records;
     }

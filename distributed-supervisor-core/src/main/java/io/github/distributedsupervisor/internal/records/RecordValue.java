@@ -21,7 +21,7 @@ final class RecordValue implements RegistrySerialization.Numbered {
     RecordValue() {}
 
     RecordValue(ChildRecord content) {
-        this.content = Outline.requireWhole(content);
+        this.content = content.requireWhole();
     }
 
     ChildRecord content() {

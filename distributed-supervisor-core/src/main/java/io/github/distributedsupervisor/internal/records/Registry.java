@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and changes the records of one supervisor, in the grid and in the store. Methods for one record do not block;
  * their futures complete on the given executor. Methods for many records block, and return an
- * {@link Outline} for a large record.
+ * {@linkplain ChildRecord#isOutline outline} for a large record.
  */
 public class Registry implements Records {
 

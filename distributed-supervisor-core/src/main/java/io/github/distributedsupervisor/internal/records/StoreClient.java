@@ -36,7 +36,7 @@ final class StoreClient {
     private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
     // fewer than the connections of a typical pool, because the application uses them too
     private static final int AT_ONCE = 8;
-    /** Saving an {@link Outline} makes several copies of a large state, and nobody is in a hurry for it. */
+    /** Saving an outline makes several copies of a large state, and nobody is in a hurry for it. */
     private static final int OUTLINES_AT_ONCE = 2;
 
     /**
@@ -126,7 +126,7 @@ final class StoreClient {
     private record Waiter(String name, CompletableFuture<Boolean> saved, boolean insists) {}
 
     /**
-     * @param grid reads the whole record of a name when an {@link Outline} is to be saved; blocks
+     * @param grid reads the whole record of a name when an outline is to be saved; blocks
      * @param node this node, for log and error messages
      * @param threads run the calls of the store
      * @param scheduler schedules retries
@@ -213,7 +213,7 @@ final class StoreClient {
     }
 
     private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
-        return waiting == null || (Outline.is(record) ? isNewer(record, waiting) : !isNewer(waiting, record));
+        return waiting == null || (record.isOutline() ? isNewer(record, waiting) : !isNewer(waiting, record));
     }
 
     private static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
@@ -260,11 +260,11 @@ final class StoreClient {
             store.forget(attempt.unsaved.name);
             return true;
         }
-        ChildRecord whole = Outline.is(wanted) ? grid.apply(wanted.name()) : wanted;
+        ChildRecord whole = wanted.isOutline() ? grid.apply(wanted.name()) : wanted;
         if (whole == null || whole.unreadable()) {
             return false;
         }
-        store.save(describe(Outline.requireWhole(whole)));
+        store.save(describe(whole.requireWhole()));
         return !isNewer(wanted, whole);
     }
 
@@ -292,7 +292,7 @@ final class StoreClient {
     }
 
     private static boolean isOutline(@Nullable ChildRecord record) {
-        return record != null && Outline.is(record);
+        return record != null && record.isOutline();
     }
 
     private synchronized boolean isUnderWay(Attempt attempt) {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.records;
+package io.github.distributedsupervisor.internal.support;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,7 +10,7 @@ import java.util.Random;
  * Divides the keys of a large read into portions whose records have a few megabytes. The sizes are not known before,
  * so the first portion has one key, and the later ones grow as far as the bytes read so far allow.
  */
-final class Portions<K> {
+public final class Portions<K> {
 
     static final long BYTES = 2 << 20;
     private static final int GROWTH = 3;
@@ -20,29 +20,28 @@ final class Portions<K> {
     private int taken;
     private long bytes;
 
-    /** @param most the largest number of keys in a portion */
-    Portions(Collection<K> keys, int most) {
+    /** No portion has more than {@code most} keys. */
+    public Portions(Collection<K> keys, int most) {
         this.keys = new ArrayList<>(keys);
         this.most = most;
         // Large records often have similar names. The seed is fixed, so that a simulation can be repeated.
         Collections.shuffle(this.keys, new Random(0));
     }
 
-    boolean hasNext() {
+    public boolean hasNext() {
         return taken < keys.size();
     }
 
     /** The records of the portion before must have been {@linkplain #count counted}. */
-    List<K> next() {
+    public List<K> next() {
         long fitting = Math.min((long) GROWTH * taken, BYTES * taken / Math.max(1, bytes));
         int from = taken;
         taken += (int) Math.max(1, Math.min(fitting, Math.min(most, keys.size() - from)));
         return keys.subList(from, taken);
     }
 
-    /** Notes the size of a record that was read, and returns the record. */
-    ChildRecord count(ChildRecord record) {
-        bytes += record.bytes();
-        return record;
+    /** Notes the size of a record that was read. */
+    public void count(int recordBytes) {
+        bytes += recordBytes;
     }
 }
