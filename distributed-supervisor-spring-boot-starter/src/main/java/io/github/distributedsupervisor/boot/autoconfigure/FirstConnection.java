@@ -29,8 +29,10 @@ final class FirstConnection {
                 if (e.getErrorCode() != OPENED_BY_OTHERS || attempt == ATTEMPTS) {
                     throw new InvalidSupervisorSetupException(
                             "The database that is to keep the children cannot be reached: "
-                                    + NestedExceptionUtils.getMostSpecificCause(e)
-                                            .getMessage(),
+                                    + Objects.requireNonNullElse(
+                                            NestedExceptionUtils.getMostSpecificCause(e)
+                                                    .getMessage(),
+                                            e.toString()),
                             "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
                             e);
                 }
