@@ -32,6 +32,8 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- With false, the profile "lint" lists the findings of all files at once. -->
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Reproducible jars: fixed entry timestamps. -->
@@ -165,7 +167,6 @@
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <!--
                 processing: annotations without a processor are normal here;
