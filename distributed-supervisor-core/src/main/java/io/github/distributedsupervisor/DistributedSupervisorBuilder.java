@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.internal.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -240,7 +240,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      * @throws DifferentSettingsException when the other nodes have different settings
      */
     public DistributedSupervisor build() {
-        MessageCodec messageCodec = codec != null ? codec : new ForyMessageCodec(classLoader, messagePackages);
+        MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new SupervisorAssembly.Plan(
                 hazelcast,
                 name,

@@ -21,13 +21,16 @@ import org.jspecify.annotations.Nullable;
  * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
  * version on one node and go back.
  *
+ * <p>A state that a changed class cannot read exactly is refused, never guessed: see {@link FormerName}, {@link
+ * RemovedFields} and {@link #upgradeState}. With {@link Durable}, no answered call is lost.
+ *
  * @param <S> the type of the state; it must be encodable as a message
  */
 public interface Stateful<S> {
 
     /**
      * Returns the state that the next instance needs. Runs on the child's thread, between two messages or in {@link
-     * ChildContext#checkpoint}.
+     * ChildContext#checkpoint}. The child may continue afterwards, so this must not change it.
      *
      * @return the state, not null
      */
@@ -55,7 +58,8 @@ public interface Stateful<S> {
      * Converts a state of another version to this version. During a rolling update or a rollback, the other version may
      * be newer. To discard the old state, return a new one.
      *
-     * @param state the state that an instance of another version captured
+     * @param state the state that an instance of another version captured. Each object in it that today's classes
+     *     cannot take, perhaps the whole state, is a {@link SavedObject}
      * @param version its version
      * @return a state of this version
      * @throws IllegalStateException by default; the child then continues from its last state of this version, or does

@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,14 +60,14 @@ class OneNodeTest {
     void localCallRefusesForbiddenClasses() {
         ChildRef ref = start("refuses");
 
-        for (Object message : List.of(TimeUnit.DAYS, new Holder(TimeUnit.DAYS))) {
+        for (Object message : List.of(Thread.State.NEW, new Holder(Thread.State.NEW))) {
             assertThatThrownBy(() -> ref.call(message))
                     .isInstanceOf(InvalidMessageException.class)
-                    .hasMessageContaining(TimeUnit.class.getName());
+                    .hasMessageContaining(Thread.State.class.getName());
         }
     }
 
-    record Holder(TimeUnit unit) {}
+    record Holder(Thread.State unit) {}
 
     @Test
     void takenNameFailsWithReferenceToChild() {

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal;
 
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ final class CommonSettings {
 
     /** Fixed names for classes of this library, so that nodes of two versions agree even if a class was moved. */
     private static final Map<Class<?>, String> OWN = Map.of(
-            ForyMessageCodec.class, "fory",
+            DefaultCodec.class, "fory",
             PartitionOwnerPlacement.class, "partition-owner",
             LeastLoadedPlacement.class, "least-loaded");
 

@@ -355,6 +355,11 @@ final class DefaultOperations implements SupervisorOperations {
     }
 
     @Override
+    public int unconvertedRecords() {
+        return parts.node().unconvertedRecords();
+    }
+
+    @Override
     public int acceptLostNodes() {
         coordinators.requireOpen();
         return parts.node().acceptLostNodes();

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -54,6 +55,7 @@ final class NodeRuntime {
     private final ChildHost host;
     private final NodeParts node;
     private final Executor changes;
+    private final @Nullable RecordConversion conversion;
     private final AtomicBoolean joined = new AtomicBoolean();
     private final AtomicBoolean closed;
     private volatile @Nullable HazelcastEvents hazelcastEvents;
@@ -73,7 +75,18 @@ final class NodeRuntime {
         this.host = host;
         this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
         this.changes = context.threads().ownThread("leave");
+        if (types.codec() instanceof DefaultCodec codec) {
+            codec.writesNewestWhen(directory::allReadNewestFormat);
+            this.conversion = new RecordConversion(context, host, codec);
+            node.loop.showsRecordsTo(conversion::see);
+        } else {
+            this.conversion = null;
+        }
         await(node.attach(), JOIN_MILLIS);
+    }
+
+    int unconvertedRecords() {
+        return conversion == null ? 0 : conversion.left();
     }
 
     /** The thread that renews the lease. */

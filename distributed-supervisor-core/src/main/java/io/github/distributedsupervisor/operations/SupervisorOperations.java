@@ -222,4 +222,15 @@ public interface SupervisorOperations {
      * @return how many missing nodes are no longer counted
      */
     int acceptLostNodes();
+
+    /**
+     * Counts the records whose arguments or state are still in the format of an earlier version: those of this node's
+     * children, and those that it coordinates and that run nowhere. They are converted once all nodes are upgraded. Do
+     * not reorder the constants of an enum, or rename a field, before this is 0 on all nodes.
+     *
+     * @return the number of records
+     */
+    default int unconvertedRecords() {
+        return 0;
+    }
 }

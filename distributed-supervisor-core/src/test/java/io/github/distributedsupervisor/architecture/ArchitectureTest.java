@@ -190,7 +190,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; describe a new one in docs/limits.md, then count it here")
-                .containsExactly(19, 28);
+                .containsExactly(19, 34);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {

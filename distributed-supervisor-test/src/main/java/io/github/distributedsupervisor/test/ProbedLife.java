@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -35,7 +36,6 @@ import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
@@ -89,7 +89,7 @@ final class ProbedLife implements Records, InstanceMaker {
     ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
         this.spec = spec;
         this.factory = factory;
-        this.codec = new ForyMessageCodec(type.getClassLoader(), Set.of(type.getPackageName()));
+        this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         ProcessServices services = new ProcessServices(
                 thread,
                 time,

@@ -3,10 +3,14 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.state.CapturedState;
+import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.state.StateWrites;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageObserver;
@@ -15,8 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +42,9 @@ final class ChildInstance {
     private final ChildProcess process;
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
-    private volatile @Nullable CompletableFuture<Checkpoint> checkpointing;
+    private volatile @Nullable CompletableFuture<?> checkpointing;
+    /** Null unless the child is {@link Durable}. */
+    private volatile @Nullable StateWrites writes;
     /** The last state of another version. It is saved together with each new state. */
     private byte @Nullable [] otherState;
 
@@ -72,11 +80,13 @@ final class ChildInstance {
         CurrentChild current = CurrentChild.enter(name, List.of());
         try {
             child = make();
+            writes = isDurable() ? new StateWrites(this::commit) : null;
             if (state != null && child instanceof Stateful<?> stateful) {
                 restore(CapturedState.of(state), stateful);
             }
             messages.readTraitsOf(child().getClass());
             child().onStart(context);
+            inspectState();
             return null;
         } catch (Throwable e) {
             reportIfFatal(e);
@@ -84,6 +94,35 @@ final class ChildInstance {
             return e;
         } finally {
             current.leave();
+        }
+    }
+
+    private boolean isDurable() {
+        boolean durable = isDurable(child().getClass());
+        if (durable && !(child instanceof Stateful)) {
+            throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
+        }
+        return durable;
+    }
+
+    private static boolean isDurable(@Nullable Class<?> type) {
+        return type != null
+                && (type.isAnnotationPresent(Durable.class)
+                        || isDurable(type.getSuperclass())
+                        || Stream.of(type.getInterfaces()).anyMatch(ChildInstance::isDurable));
+    }
+
+    /** Reports a class of states that cannot be saved now, and not first when a node stops. */
+    private void inspectState() {
+        String why = child instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
+                ? codec.inspectOnce(stateful)
+                : null;
+        if (why != null) {
+            LOG.error(
+                    "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
+                    name,
+                    LogText.of(why));
+            owner().stateNotCaptured(process, why);
         }
     }
 
@@ -98,12 +137,13 @@ final class ChildInstance {
      */
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
         try {
-            CapturedState.restore(stateful, kept.newest(), services.codec());
+            CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
             otherState = kept.otherThan(stateful.stateVersion());
         } catch (Throwable e) {
             reportIfFatal(e);
             byte[] before = kept.other();
-            if (before == null || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
+            // a durable child has answered calls from the newest state
+            if (before == null || writes != null || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
             dispose(); // the state may have been restored in part
@@ -115,7 +155,7 @@ final class ChildInstance {
 
     private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
         try {
-            CapturedState.restore((Stateful<?>) child(), before, services.codec());
+            CapturedState.restore((Stateful<?>) child(), before, true, services.codec());
         } catch (Throwable e) {
             reportIfFatal(e);
             newestFailed.addSuppressed(e);
@@ -133,7 +173,7 @@ final class ChildInstance {
         return new ChildStateUnreadableException(
                 "child '" + name + "' does not start here, because its saved state cannot be read: " + why
                         + ". The state is kept, and the child continues from it on a node whose class can read it. To"
-                        + " discard the state, return a new one from upgradeState, or terminate the child",
+                        + " convert or discard the state, raise stateVersion and override upgradeState, or terminate the child",
                 cause);
     }
 
@@ -182,11 +222,82 @@ final class ChildInstance {
             return;
         }
         guard(merging);
+        saveIfDurable();
     }
 
     private byte[] stateOf(Stateful<?> stateful) {
         byte[] newest = services.limits().checkState(name, CapturedState.capture(stateful, services.codec()));
-        return new CapturedState(newest, otherState).toBytes(services.limits().state());
+        byte[] kept =
+                new CapturedState(newest, otherState).toBytes(services.limits().state());
+        StateWrites durable = writes;
+        if (durable == null || !durable.isNewest(kept)) {
+            CapturedState.requireReadable(stateful, newest, services.codec());
+        }
+        return kept;
+    }
+
+    private CompletableFuture<Checkpoint> commit(byte[] state) {
+        try {
+            return owner().commit(process, state).orTimeout(CHECKPOINT_SECONDS, TimeUnit.SECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e); // the supervisor is closed
+        }
+    }
+
+    /** For a durable child, a delivery whose answer leaves only when the state after it is confirmed. */
+    Delivery holdingAnswer(Delivery delivery) {
+        return writes == null || !delivery.envelope().kind().isAnswered()
+                ? delivery
+                : new Delivery(delivery.envelope(), delivery.expiresAtNanos(), reply -> answer(delivery, reply));
+    }
+
+    private void answer(Delivery delivery, Reply reply) {
+        if (crashed() || reply instanceof Reply.Lost) {
+            // an answer that a reentrant child completes after its crash has no state behind it
+            delivery.reply(reply instanceof Reply.Answer ? new Reply.Lost("the child has crashed") : reply);
+            return;
+        }
+        try {
+            // encoded now, because the thread that sends it must not run code of the application
+            Reply ready = reply instanceof Reply.Answer answer
+                    ? new Reply.Answer(answer.payload().encoded(services.codec()))
+                    : reply;
+            save((where, failure) -> delivery.reply(
+                    failure == null
+                            ? ready
+                            : new Reply.Lost("the backups or the store have not confirmed its state: "
+                                    + FailureText.summaryOf(failure))));
+        } catch (Throwable e) {
+            requestEnd(e);
+            delivery.reply(FailureText.reply(e, true));
+        }
+    }
+
+    /** Saves the state of a durable child after work that has no answer. */
+    void saveIfDurable() {
+        if (writes != null && !crashed()) {
+            guard(() -> save((where, failure) -> {}));
+        }
+    }
+
+    private void save(StateWrites.Waiter waiter) {
+        Objects.requireNonNull(writes).save(stateOf((Stateful<?>) child()), waiter);
+    }
+
+    /** Lets the answers of a durable child leave before its record says that it has ended. */
+    private void settleWrites(StopReason reason) {
+        StateWrites durable = writes;
+        if (durable == null) {
+            return;
+        }
+        try {
+            if (reason != StopReason.FENCED && reason != StopReason.SUPERSEDED) {
+                confirmed("the state", durable.settled());
+            }
+        } catch (SupervisorException e) {
+            LOG.debug("child '{}' stops before its state is confirmed", name, e);
+        }
+        durable.giveUp(new IllegalStateException("the child has stopped"));
     }
 
     /** Saves the state in the cluster and waits for the confirmation. Called by the child's own methods. */
@@ -194,10 +305,21 @@ final class ChildInstance {
         if (!(child instanceof Stateful<?> stateful)) {
             throw new IllegalStateException("child '" + name + "' has no state to save; implement Stateful");
         }
-        return confirmed("the checkpoint", owner().checkpoint(process, stateOf(stateful)));
+        if (writes == null) {
+            return confirmed("the checkpoint", owner().checkpoint(process, stateOf(stateful)));
+        }
+        CompletableFuture<Checkpoint> kept = new CompletableFuture<>();
+        save((where, failure) -> {
+            if (failure == null) {
+                kept.complete(where);
+            } else {
+                kept.completeExceptionally(failure);
+            }
+        });
+        return confirmed("the checkpoint", kept);
     }
 
-    private Checkpoint confirmed(String what, CompletableFuture<Checkpoint> kept) {
+    private <T extends @Nullable Object> T confirmed(String what, CompletableFuture<T> kept) {
         checkpointing = kept;
         try {
             return kept.get(CHECKPOINT_SECONDS, TimeUnit.SECONDS);
@@ -229,7 +351,11 @@ final class ChildInstance {
      * confirmed. Can be called on any thread.
      */
     void giveUpCheckpoint() {
-        CompletableFuture<Checkpoint> waiting = checkpointing;
+        StateWrites durable = writes;
+        if (durable != null) {
+            durable.giveUp(new IllegalStateException("this instance may have been replaced"));
+        }
+        CompletableFuture<?> waiting = checkpointing;
         if (waiting != null) {
             waiting.completeExceptionally(new IllegalStateException("this instance may have been replaced"));
         }
@@ -248,6 +374,7 @@ final class ChildInstance {
                 current.leave();
             }
         }
+        settleWrites(reason);
         dispose();
     }
 

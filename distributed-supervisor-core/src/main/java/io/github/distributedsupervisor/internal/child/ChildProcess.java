@@ -380,6 +380,7 @@ public final class ChildProcess implements RunningChild {
         countStep();
         if (timers.anyDue()) {
             instance.guard(timers::runNext);
+            instance.saveIfDurable();
             return endIfRequested();
         }
         Delivery delivery = mailbox.poll();
@@ -390,7 +391,10 @@ public final class ChildProcess implements RunningChild {
             delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
             return true;
         }
-        instance.messages().handle(delivery);
+        instance.messages().handle(instance.holdingAnswer(delivery));
+        if (!delivery.envelope().kind().isAnswered()) {
+            instance.saveIfDurable();
+        }
         return endIfRequested();
     }
 

@@ -33,6 +33,11 @@ public interface ProcessOwner {
     /** Saves a state in the cluster. The future completes when the cluster has saved it. */
     CompletableFuture<Checkpoint> checkpoint(RunningChild process, byte[] state);
 
+    /** Like {@link #checkpoint}, but succeeds only when the backups have the state, and the store if there is one. */
+    default CompletableFuture<Checkpoint> commit(RunningChild process, byte[] state) {
+        return checkpoint(process, state);
+    }
+
     /**
      * Sets or cancels a reminder. The future completes when the cluster has saved the change.
      *

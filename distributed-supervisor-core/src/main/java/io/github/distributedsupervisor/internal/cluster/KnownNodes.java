@@ -40,6 +40,7 @@ final class KnownNodes {
     private final QuorumGuard guard;
     private final Set<String> types;
     private final ClusterTime time;
+    private final FormatAgreement format = new FormatAgreement();
     private final ConcurrentMap<String, Announcement> others = new ConcurrentHashMap<>();
     private final Set<String> withoutSupervisor = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Integer> placed = new ConcurrentHashMap<>();
@@ -120,7 +121,7 @@ final class KnownNodes {
                 identity.nameOf(local),
                 state(),
                 count,
-                settings,
+                format.addTo(settings),
                 version,
                 guard.electorate(),
                 types,
@@ -155,6 +156,7 @@ final class KnownNodes {
             return fresh.version() >= old.version() ? fresh : old;
         });
         placed.remove(announcement.node());
+        format.heard(announcement);
         withoutSupervisor.remove(announcement.node());
         return known.get();
     }
@@ -189,6 +191,17 @@ final class KnownNodes {
     }
 
     // ---- all
+
+    /** Whether all nodes read the newest format of values. */
+    boolean allReadNewestFormat() {
+        if (format.isReached() || !hazelcast.getLifecycleService().isRunning()) {
+            return format.isReached();
+        }
+        Set<String> members = partitions.members();
+        boolean allAnswered =
+                members.stream().allMatch(id -> id.equals(self()) || others.containsKey(id) || isNoneAt(id));
+        return format.reach(others.values(), allAnswered);
+    }
 
     /** Counts children that were assigned to a node, until that node announces its own number. */
     void placed(String node, int count) {

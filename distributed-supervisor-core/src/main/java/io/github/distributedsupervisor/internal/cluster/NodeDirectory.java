@@ -129,6 +129,11 @@ public class NodeDirectory {
         return time.epochMillis();
     }
 
+    /** Whether all nodes read the newest format of values. */
+    public boolean allReadNewestFormat() {
+        return known.allReadNewestFormat();
+    }
+
     public PartitionTable partitions() {
         return partitions;
     }

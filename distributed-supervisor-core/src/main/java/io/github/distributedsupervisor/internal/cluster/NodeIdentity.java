@@ -65,6 +65,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         Map<String, String> there = parse(settingsText);
         Set<String> all = new TreeSet<>(settings.keySet());
         all.addAll(there.keySet());
+        all.remove(FormatAgreement.SETTING); // meant for earlier versions
         return all.stream()
                 .map(setting -> new Difference(
                         setting, settings.getOrDefault(setting, NONE), there.getOrDefault(setting, NONE)))

@@ -79,6 +79,7 @@ public final class ReconcileLoop {
     private long plannedMillis = Long.MAX_VALUE;
 
     private volatile boolean closed;
+    private volatile RecordListener listener = (compared, coordinated, hosted) -> {};
 
     public ReconcileLoop(
             NodeContext context,
@@ -106,6 +107,16 @@ public final class ReconcileLoop {
         this.search = new FailoverSearch(settings.failoverSlice());
         this.thread = context.threads().ownThread("reconcile");
         this.reads = new PassReads(context, thread, this::step);
+    }
+
+    /** Gets the records that a pass has read, on the thread of the loop. */
+    public interface RecordListener {
+        /** @param compared the names that the pass compares; null for all */
+        void see(@Nullable Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted);
+    }
+
+    public void showsRecordsTo(RecordListener newListener) {
+        this.listener = newListener;
     }
 
     public void start() {
@@ -388,6 +399,7 @@ public final class ReconcileLoop {
         // considered dead if it were missing in the view
         ClusterView view = directory.view();
         lost.see(view, directory.nodes());
+        listener.see(names, coordinated, hosted);
         host.catalog.coordinates(
                 names,
                 coordinated,

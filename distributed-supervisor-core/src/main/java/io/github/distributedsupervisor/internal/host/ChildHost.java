@@ -428,6 +428,11 @@ public class ChildHost implements ProcessOwner {
     }
 
     @Override
+    public CompletableFuture<Checkpoint> commit(RunningChild process, byte[] state) {
+        return confirmed.commit(process, record -> record.checkpointed(state), records.isStored());
+    }
+
+    @Override
     public CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due) {
         return confirmed.change(process, record -> record.withSpec(RunPlanner.remind(record.spec(), reminder, due)));
     }
@@ -461,6 +466,20 @@ public class ChildHost implements ProcessOwner {
     /** Changes the record of a child after its earlier changes are written, then runs an action. */
     public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then) {
         writer.change(child, update, then, () -> {});
+    }
+
+    /** Changes the record of a child that handles messages here. Tells whether it was changed. Any thread. */
+    public CompletableFuture<Boolean> changeIfRunning(String name, UnaryOperator<ChildRecord> update) {
+        CompletableFuture<Boolean> changed = new CompletableFuture<>();
+        threads.control().execute(() -> {
+            HostedChild child = children.get(name);
+            if (child == null || child.stage != HostedChild.Stage.RUNNING) {
+                changed.complete(false);
+            } else {
+                change(child, update, () -> changed.complete(true), () -> changed.complete(false));
+            }
+        });
+        return changed;
     }
 
     /** Changes the planned runs of a child. */

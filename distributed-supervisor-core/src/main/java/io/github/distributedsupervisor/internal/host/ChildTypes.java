@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The types of children that this node can create. */
@@ -27,7 +29,7 @@ public final class ChildTypes {
     private final Map<String, ChildFactory> factories;
     private final Map<String, ChildSpec> onDemand;
     /** Encoded in advance, because the threads that look for the child of a message must not run user code. */
-    private final Map<String, byte[]> argumentsOnDemand = new HashMap<>();
+    private final Map<String, Supplier<byte[]>> argumentsOnDemand = new HashMap<>();
 
     private final MessageCodec codec;
     private final SizeLimits limits;
@@ -48,7 +50,16 @@ public final class ChildTypes {
         this.codec = codec;
         this.limits = limits;
         this.usual = usual;
-        onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encode(type, template.arguments())));
+        onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encodeAhead(type, template.arguments())));
+    }
+
+    private Supplier<byte[]> encodeAhead(String type, List<@Nullable Object> arguments) {
+        byte[] bytes = encode(type, arguments);
+        return codec instanceof StateCodec formats ? formats.encodeAhead(arguments.toArray()) : () -> bytes;
+    }
+
+    public MessageCodec codec() {
+        return codec;
     }
 
     /** The names of the types in alphabetical order, for log messages and exceptions. */
@@ -68,8 +79,8 @@ public final class ChildTypes {
     /** The spec of the child that a message to this name starts; null when it starts none. */
     public @Nullable StoredSpec onDemand(String name) {
         ChildSpec template = templateFor(name);
-        byte[] arguments = template == null ? null : argumentsOnDemand.get(template.type());
-        return template == null || arguments == null ? null : StoredSpec.of(template, name, arguments, usual);
+        Supplier<byte[]> arguments = template == null ? null : argumentsOnDemand.get(template.type());
+        return template == null || arguments == null ? null : StoredSpec.of(template, name, arguments.get(), usual);
     }
 
     private @Nullable ChildSpec templateFor(String name) {
@@ -84,7 +95,11 @@ public final class ChildTypes {
 
     private byte[] encode(String name, List<@Nullable Object> arguments) {
         try {
-            return limits.checkMessage("the arguments", name, codec.encode(arguments.toArray()));
+            byte[] bytes = limits.checkMessage("the arguments", name, codec.encode(arguments.toArray()));
+            if (!arguments.isEmpty()) {
+                codec.decode(bytes); // the record is kept, so it must be readable
+            }
+            return bytes;
         } catch (MessageTooLargeException e) {
             throw e;
         } catch (InvalidMessageException e) {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfirmedChanges {
 
+    private static final long STORE_RETRY_MILLIS = 500;
+
     private final ChildHost host;
     private final ControlThread threads;
     private final boolean insistsOnBackups;
@@ -39,12 +41,29 @@ final class ConfirmedChanges {
 
     /** Changes the record of a child. The future tells where the change is saved. Any thread. */
     CompletableFuture<Checkpoint> change(RunningChild process, UnaryOperator<ChildRecord> change) {
+        return submit(process, change, new Demand(insistsOnBackups, false));
+    }
+
+    /** Like {@link #change}, but writes again until the backups have it, and the store if that is demanded. The
+     * caller limits the time by completing the future. */
+    CompletableFuture<Checkpoint> commit(RunningChild process, UnaryOperator<ChildRecord> change, boolean stored) {
+        return submit(process, change, new Demand(true, stored));
+    }
+
+    private record Demand(boolean backups, boolean store) {}
+
+    private CompletableFuture<Checkpoint> submit(
+            RunningChild process, UnaryOperator<ChildRecord> change, Demand demand) {
         CompletableFuture<Checkpoint> written = new CompletableFuture<>();
-        threads.control().execute(() -> write(process, change, written));
+        threads.control().execute(() -> write(process, change, demand, written));
         return written;
     }
 
-    private void write(RunningChild process, UnaryOperator<ChildRecord> change, CompletableFuture<Checkpoint> written) {
+    private void write(
+            RunningChild process,
+            UnaryOperator<ChildRecord> change,
+            Demand demand,
+            CompletableFuture<Checkpoint> written) {
         Runnable replaced =
                 () -> written.completeExceptionally(new IllegalStateException("this instance was replaced"));
         HostedChild child = host.find(process.name());
@@ -57,10 +76,16 @@ final class ConfirmedChanges {
                 change,
                 () -> {
                     host.dueRuns.setAlarm(child);
-                    if (child.backedUp || !insistsOnBackups || written.isDone()) {
+                    if (demand.store() && !child.stored) {
+                        threads.after(STORE_RETRY_MILLIS, () -> {
+                            if (!written.isDone()) {
+                                write(process, change, demand, written);
+                            }
+                        });
+                    } else if (child.backedUp || !demand.backups() || written.isDone()) {
                         confirm(child.stored ? Checkpoint.STORED : Checkpoint.IN_CLUSTER, written);
                     } else {
-                        write(process, change, written);
+                        write(process, change, demand, written);
                     }
                 },
                 replaced);

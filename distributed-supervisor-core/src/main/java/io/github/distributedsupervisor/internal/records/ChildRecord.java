@@ -6,7 +6,10 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +56,10 @@ public record ChildRecord(
     private static final int FAILURE_BYTES = 4_000;
     /** An outline keeps a state or arguments up to this size, because a second read would cost more than the copy. */
     private static final int OUTLINE_BYTES = 1_024;
-    /** Recognized by its identity. */
-    private static final byte[] LEFT_OUT = new byte[0];
+    /** Of larger ones it keeps this many bytes, which tell their format, followed by {@link #LEFT_OUT}. */
+    private static final int HEAD_BYTES = 16;
+    /** Differs in each process, so no real value ends with it. */
+    private static final byte[] LEFT_OUT = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
 
     public String name() {
         return spec.name();
@@ -109,9 +114,24 @@ public record ChildRecord(
         if (!live() || !(isLarge(spec.arguments()) || isLarge(state))) {
             return this;
         }
-        return withSpec(isLarge(spec.arguments()) ? spec.withArguments(LEFT_OUT) : spec)
-                .with(incarnation, established, isLarge(state) ? LEFT_OUT : state, history)
+        return withSpec(spec.withArguments(shortened(spec.arguments())))
+                .with(incarnation, established, state == null ? null : shortened(state), history)
                 .numbered(revision, changeId, incarnation);
+    }
+
+    private static byte[] shortened(byte[] bytes) {
+        return isLarge(bytes)
+                ? ByteBuffer.allocate(HEAD_BYTES + LEFT_OUT.length)
+                        .put(bytes, 0, HEAD_BYTES)
+                        .put(LEFT_OUT)
+                        .array()
+                : bytes;
+    }
+
+    private static boolean isShortened(byte @Nullable [] bytes) {
+        return bytes != null
+                && bytes.length == HEAD_BYTES + LEFT_OUT.length
+                && Arrays.equals(bytes, HEAD_BYTES, bytes.length, LEFT_OUT, 0, LEFT_OUT.length);
     }
 
     private static boolean isLarge(byte @Nullable [] bytes) {
@@ -124,7 +144,7 @@ public record ChildRecord(
      * written: {@link Registry#read} returns the whole record.
      */
     public boolean isOutline() {
-        return state == LEFT_OUT || spec.arguments() == LEFT_OUT;
+        return isShortened(state) || isShortened(spec.arguments());
     }
 
     /** Guards each write, because it would destroy what an outline leaves out. */

@@ -21,7 +21,7 @@ import java.io.UncheckedIOException;
  */
 final class RecordFormat {
 
-    /** The numbers up to 6 are used up, so the next version is 7. */
+    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 8. */
     static final byte VERSION = 2;
     /** Each number takes four or eight bytes. */
     static final byte FIXED_WIDTH = 1;

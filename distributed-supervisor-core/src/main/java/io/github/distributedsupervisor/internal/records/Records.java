@@ -20,4 +20,9 @@ public interface Records {
      * the store does not save the record, or when there is no store.
      */
     CompletableFuture<Boolean> saveLast(ChildRecord last);
+
+    /** Whether there is a store. */
+    default boolean isStored() {
+        return false;
+    }
 }

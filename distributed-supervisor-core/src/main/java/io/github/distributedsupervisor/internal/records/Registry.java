@@ -282,7 +282,7 @@ public class Registry implements Records {
         return stored == null ? NodeReport.Store.IN_STEP : stored.report();
     }
 
-    /** Whether there is a store. */
+    @Override
     public boolean isStored() {
         return stored != null;
     }

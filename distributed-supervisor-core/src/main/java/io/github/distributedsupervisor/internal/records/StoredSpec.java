@@ -116,7 +116,8 @@ public record StoredSpec(
                 type, name, NOTHING, restart, shutdown, intensity, pin, passivateMillis, Set.of(), List.of(), false);
     }
 
-    StoredSpec withArguments(byte[] newArguments) {
+    /** A copy whose arguments have other bytes. */
+    public StoredSpec withArguments(byte[] newArguments) {
         return new StoredSpec(
                 type, name, newArguments, restart, shutdown, intensity, pin, passivateMillis, answers, runs, paused);
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /** Decides which classes may be instantiated from bytes that come from the network. */
-final class AllowedTypes {
+public final class AllowedTypes {
 
     private static final Set<String> JDK_PACKAGES = Set.of("java.time", "java.math");
 
@@ -70,16 +70,74 @@ final class AllowedTypes {
     private static final Set<String> JDK_PREFIXES =
             Set.of("java.util.ImmutableCollections$", "java.util.Collections$", "java.util.CollSer");
 
+    /** Besides these, format 7 has forms of its own for containers and some values, and never names their classes. */
+    private static final Set<String> SINCE_FORMAT_7 = Set.of(
+            "java.lang.Class",
+            "java.lang.Cloneable",
+            "java.lang.Iterable",
+            "java.lang.StackTraceElement",
+            "java.lang.StringBuilder",
+            "java.lang.StringBuffer",
+            "java.net.InetAddress",
+            "java.nio.charset.Charset",
+            "java.sql.Date",
+            "java.sql.Time",
+            "java.sql.Timestamp",
+            "java.time.chrono.ChronoLocalDate",
+            "java.time.chrono.IsoEra",
+            "java.time.format.FormatStyle",
+            "java.time.format.TextStyle",
+            "java.time.temporal.ChronoField",
+            "java.time.temporal.ChronoUnit",
+            "java.time.temporal.Temporal",
+            "java.time.temporal.TemporalAccessor",
+            "java.time.temporal.TemporalAmount",
+            "java.util.AbstractCollection",
+            "java.util.AbstractList",
+            "java.util.AbstractMap",
+            "java.util.AbstractSet",
+            "java.util.Calendar",
+            "java.util.Comparators$NaturalOrderComparator",
+            "java.util.Comparators$NullComparator",
+            "java.util.Deque",
+            "java.util.Map$Entry",
+            "java.util.Queue",
+            "java.util.SortedMap",
+            "java.util.SortedSet",
+            "java.util.concurrent.TimeUnit",
+            "java.util.concurrent.atomic.AtomicBoolean",
+            "java.util.concurrent.atomic.AtomicInteger",
+            "java.util.concurrent.atomic.AtomicLong",
+            "java.util.concurrent.atomic.AtomicReference",
+            "java.util.concurrent.atomic.LongAdder",
+            "kotlin.Pair",
+            "kotlin.Triple",
+            "kotlin.Unit",
+            "kotlin.collections.EmptyList",
+            "kotlin.collections.EmptyMap",
+            "kotlin.collections.EmptySet");
+
     private static final int MANY = 10_000;
 
     private final Set<String> packages;
+    private final Set<String> more;
     private final ConcurrentMap<String, Boolean> cache = new ConcurrentHashMap<>();
 
+    /** What the earlier format allows. It must not grow, because nodes of an earlier version would refuse the rest. */
     AllowedTypes(Set<String> packages) {
-        this.packages = new TreeSet<>(packages);
+        this(packages, Set.of());
     }
 
-    boolean allows(String className) {
+    public static AllowedTypes ofFormat7(Set<String> packages) {
+        return new AllowedTypes(packages, SINCE_FORMAT_7);
+    }
+
+    private AllowedTypes(Set<String> packages, Set<String> more) {
+        this.packages = new TreeSet<>(packages);
+        this.more = more;
+    }
+
+    public boolean allows(String className) {
         Boolean known = cache.get(className);
         if (known == null) {
             known = decide(className);
@@ -109,7 +167,7 @@ final class AllowedTypes {
     }
 
     private boolean decideOnClass(String name) {
-        if (JDK_CLASSES.contains(name) || JDK_INTERFACES.contains(name)) {
+        if (JDK_CLASSES.contains(name) || more.contains(name) || JDK_INTERFACES.contains(name)) {
             return true;
         }
         int dot = name.lastIndexOf('.');

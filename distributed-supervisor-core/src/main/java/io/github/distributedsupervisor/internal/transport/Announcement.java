@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param electorate the nodes that a majority is calculated from, as this node knows them
  * @param types the types of children that it can run; null for all types
  * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
+ * @param format the newest format of values that it reads; 0 for a node from before format 7
  */
 public record Announcement(
         String node,
@@ -27,10 +28,28 @@ public record Announcement(
         long version,
         Electorate electorate,
         @Nullable Set<String> types,
-        long time) {
+        long time,
+        int format) {
+
+    /** The newest format of values that this version reads. */
+    public static final int FORMAT = 7;
+
+    /** Of a node with this version. */
+    public Announcement(
+            String node,
+            String name,
+            NodeState state,
+            int children,
+            String settings,
+            long version,
+            Electorate electorate,
+            @Nullable Set<String> types,
+            long time) {
+        this(node, name, state, children, settings, version, electorate, types, time, FORMAT);
+    }
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
-        return new Announcement(node, name, state, children, settings, version, Electorate.NONE, types, time);
+        return new Announcement(node, name, state, children, settings, version, Electorate.NONE, types, time, format);
     }
 }

@@ -4,14 +4,23 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import org.apache.fory.Fory;
 import org.apache.fory.ThreadSafeFory;
+import org.apache.fory.collection.ObjectArray;
 import org.apache.fory.config.ForyBuilder;
 import org.apache.fory.config.Language;
+import org.apache.fory.resolver.TypeInfo;
+import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
-/** The default codec. It uses Apache Fory in compatible mode, so a new version of a class may add and remove fields. */
+/**
+ * The format before 7: the bytes of Apache Fory 1.6 in compatible mode. It is always read, and written while a node of an
+ * earlier version is in the cluster, so its settings never change.
+ */
 public final class ForyMessageCodec implements MessageCodec {
 
     private static final int DEEPEST = 100;
@@ -28,19 +37,27 @@ public final class ForyMessageCodec implements MessageCodec {
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
         this.allowedTypes = new AllowedTypes(packages);
-        this.fory = new ForyBuilder()
+        this.fory = builder(classLoader, allowedTypes).withRefTracking(false).buildThreadLocalFory();
+        fory.registerCallback(each -> refuseOthers(each, allowedTypes));
+    }
+
+    /** The settings that all formats share. Call {@link #refuseOthers} with what it builds. */
+    public static ForyBuilder builder(ClassLoader classLoader, AllowedTypes allowed) {
+        return new ForyBuilder()
                 .withLanguage(Language.JAVA)
                 .withClassLoader(classLoader)
                 .requireClassRegistration(false)
                 .suppressClassRegistrationWarnings(true)
                 .withCompatible(true)
-                .withRefTracking(false)
                 .withAsyncCompilation(false)
                 .withDeserializeUnknownClass(false)
                 .withMaxDepth(DEEPEST)
-                .withTypeChecker((resolver, className) -> allowedTypes.allows(className))
-                .buildThreadLocalFory();
-        fory.registerCallback(each -> RefusingSerializer.replaceIn(each, allowedTypes));
+                .withTypeChecker((resolver, className) -> allowed.allows(className));
+    }
+
+    /** Applies the list also to the classes that Fory knows by a number. */
+    public static void refuseOthers(Fory fory, AllowedTypes allowed) {
+        RefusingSerializer.replaceIn(fory, allowed);
     }
 
     @Override
@@ -63,9 +80,14 @@ public final class ForyMessageCodec implements MessageCodec {
 
     @Override
     public void check(Object immutable) {
-        if (!alwaysAllowed.get(immutable.getClass())) {
+        if (!isAlwaysAllowed(immutable.getClass())) {
             encode(immutable);
         }
+    }
+
+    /** Whether each object of an immutable class can be encoded. */
+    public boolean isAlwaysAllowed(Class<?> immutable) {
+        return alwaysAllowed.get(immutable);
     }
 
     /** Whether a class is allowed and, for a record, also the types of its components. */
@@ -81,15 +103,35 @@ public final class ForyMessageCodec implements MessageCodec {
 
     @Override
     public @Nullable Object decode(byte[] bytes) {
+        return decode(bytes, (type, fields) -> {});
+    }
+
+    /** @param check gets the fields that the bytes have for each class */
+    public @Nullable Object decode(byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
         try {
-            return SimpleValues.isOne(bytes) ? SimpleValues.decode(bytes) : fory.deserialize(bytes);
+            return SimpleValues.isOne(bytes)
+                    ? SimpleValues.decode(bytes)
+                    : fory.execute(each -> read(each, bytes, check));
         } catch (Throwable e) {
             rethrowIfFatal(e);
             throw new InvalidMessageException("cannot decode a message: " + Refusals.reasonOf(e), e);
         }
     }
 
-    private static void rethrowIfFatal(Throwable e) {
+    private static @Nullable Object read(Fory fory, byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
+        // after a read, Fory resets only the size of this list
+        ObjectArray<TypeInfo> types = fory.getReadContext().getMetaReadContext().readTypeInfos;
+        Arrays.fill(types.objects, null);
+        Object value = fory.deserialize(bytes);
+        for (Object each : types.objects) {
+            if (each instanceof TypeInfo type && type.getTypeDef() != null) {
+                check.accept(type.getType(), type.getTypeDef().getDescriptors(fory.getTypeResolver(), type.getType()));
+            }
+        }
+        return value;
+    }
+
+    public static void rethrowIfFatal(Throwable e) {
         if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
             throw fatal;
         }

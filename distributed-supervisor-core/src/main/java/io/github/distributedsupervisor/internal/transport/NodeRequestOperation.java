@@ -91,7 +91,7 @@ final class NodeRequestOperation extends SupervisorOperation {
                 id == null ? null : UUID.fromString(id),
                 spec,
                 WireFormat.readNumbers(in),
-                WireFormat.readNested(in, WireFormat::readAnnouncement),
+                WireFormat.readNestedAnnouncement(in),
                 WireFormat.readNested(in, WireFormat::readListing),
                 readStates(in),
                 kind == NodeRequest.Kind.START_MANY ? readStarts(in) : List.of()); // an older version ends before them

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.apache.fory.exception.InsecureException;
 
 /** Explains why a value cannot be sent: which class is the reason, and what to do about it. */
-final class Refusals {
+public final class Refusals {
 
     /**
      * Finds the class name in the message of an {@link InsecureException}. The exception has no other way to get it.
@@ -36,7 +36,7 @@ final class Refusals {
         return reasonOf(failure);
     }
 
-    static String reasonOf(Throwable failure) {
+    public static String reasonOf(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof ClassNotFoundException missing) {
                 return "the node that receives it does not have the class " + missing.getMessage()
@@ -67,7 +67,7 @@ final class Refusals {
         return FailureText.summaryOf(failure);
     }
 
-    static String ofClass(String className) {
+    public static String ofClass(String className) {
         if (className.contains("$$Lambda")) {
             return LAMBDA;
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes the most common simple values without Fory, in about half the time. The format is a tag byte, then the value.
  * The tags differ from the first byte of Fory's format, which is always a small number.
  */
-final class SimpleValues {
+public final class SimpleValues {
 
     private static final byte NULL = (byte) 0xF0;
     private static final byte LONG = (byte) 0xF1;
@@ -20,7 +20,7 @@ final class SimpleValues {
     private SimpleValues() {}
 
     /** Returns null for other types. */
-    static byte @Nullable [] encode(@Nullable Object value) {
+    public static byte @Nullable [] encode(@Nullable Object value) {
         if (value == null) {
             return new byte[] {NULL};
         }

@@ -124,13 +124,21 @@ final class WireFormat {
         Set<String> types = announcement.types();
         out.writeStringArray(types == null ? null : types.toArray(String[]::new));
         out.writeLong(announcement.time());
+        out.writeInt(announcement.format());
     }
 
     private static @Nullable Set<String> setOf(String @Nullable [] values) {
         return values == null ? null : Set.of(values);
     }
 
-    static Announcement readAnnouncement(ObjectDataInput in) throws IOException {
+    /** Reads what {@link #writeNested} has written. An announcement of an earlier version is shorter. */
+    static @Nullable Announcement readNestedAnnouncement(ObjectDataInput in) throws IOException {
+        BufferObjectDataInput buffer = (BufferObjectDataInput) in;
+        int end = buffer.position() + Integer.BYTES + buffer.readInt(buffer.position());
+        return readNested(in, nested -> readAnnouncement(buffer, end));
+    }
+
+    private static Announcement readAnnouncement(BufferObjectDataInput in, int end) throws IOException {
         return new Announcement(
                 Objects.requireNonNull(in.readString()),
                 Objects.requireNonNull(in.readString()),
@@ -140,6 +148,7 @@ final class WireFormat {
                 in.readLong(),
                 new Electorate(in.readInt(), readNumbers(in)),
                 setOf(in.readStringArray()),
-                in.readLong());
+                in.readLong(),
+                in.position() < end ? in.readInt() : 0);
     }
 }

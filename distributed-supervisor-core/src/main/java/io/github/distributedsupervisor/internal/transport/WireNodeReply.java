@@ -70,7 +70,7 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
                 in.readString(),
                 WireFormat.readNested(in, FailureFormat::read),
                 WireFormat.readNumbers(in),
-                WireFormat.readNested(in, WireFormat::readAnnouncement));
+                WireFormat.readNestedAnnouncement(in));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Stored data opens whole: the table that the real build of a release has written with {@link FixtureWriter}. */
 class ReleasedRowsTest {
@@ -45,6 +47,7 @@ class ReleasedRowsTest {
         }
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a")) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            checkConversion(node, supervisor);
             checkChildrenThatRan(supervisor);
             checkSleepers(supervisor);
             checkQuarantine(supervisor);
@@ -61,6 +64,20 @@ class ReleasedRowsTest {
             checkOrder(supervisor, "required", 1);
             checkOrder(supervisor, "running", 2);
         }
+    }
+
+    /** The values are checked afterwards, so they have passed through both formats. */
+    private static void checkConversion(ConfigurableApplicationContext node, DistributedSupervisor supervisor) {
+        // only format 7 has the names of constants
+        await().untilAsserted(() -> assertThat(node.getBean(JdbcTemplate.class)
+                        .queryForList(
+                                "SELECT content FROM supervised_child WHERE child_type <> 'till' AND NOT removed",
+                                byte[].class))
+                .hasSizeGreaterThan(4)
+                .allSatisfy(row -> assertThat(new String(row, StandardCharsets.ISO_8859_1))
+                        .as("in the arguments and in the state")
+                        .containsPattern("(?s)PAID.*SHIPPED")));
+        await().until(() -> supervisor.operations().unconvertedRecords() == 0);
     }
 
     private static void checkChildrenThatRan(DistributedSupervisor supervisor) {

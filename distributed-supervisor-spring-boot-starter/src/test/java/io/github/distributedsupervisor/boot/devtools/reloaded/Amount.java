@@ -1,3 +1,3 @@
 package io.github.distributedsupervisor.boot.devtools.reloaded;
 
-public record Amount(int value) {}
+record Amount(int value) {}

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.devtools.reloaded;
 
 import java.util.concurrent.CompletableFuture;
 
-public interface Counting {
+interface Counting {
 
     Total add(Amount amount);
 

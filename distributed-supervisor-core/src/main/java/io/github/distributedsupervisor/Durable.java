@@ -1,0 +1,23 @@
+package io.github.distributedsupervisor;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a {@link Stateful} child, or an interface of it, whose answered calls are never lost. Its state is captured after each message, timer
+ * and run, and saved if it has changed. An answer leaves only when that state is confirmed: by the store if there is
+ * one, otherwise by the backups. Meanwhile the child handles further messages, which then share one write.
+ *
+ * <p>When the state is not confirmed, the caller gets an {@link
+ * io.github.distributedsupervisor.exception.OutcomeUnknownException}. When it cannot be captured, the child crashes and
+ * continues from the state before.
+ */
+@Documented
+@Inherited
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Durable {}

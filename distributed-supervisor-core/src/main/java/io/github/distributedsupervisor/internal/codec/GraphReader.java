@@ -1,0 +1,346 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.SavedObject;
+import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.codec.Classes.Plan;
+import io.github.distributedsupervisor.internal.codec.Cycles.Later;
+import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.fory.Fory;
+import org.apache.fory.context.MetaStringReader;
+import org.apache.fory.context.ReadContext;
+import org.apache.fory.memory.MemoryBuffer;
+import org.apache.fory.resolver.TypeResolver;
+import org.apache.fory.type.Generics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what {@link GraphWriter} has written. An object that today's classes cannot take becomes a {@link SavedObject}
+ * with a problem, and so does each object that keeps it. A problem in a field that is dropped is dropped with it. Used by
+ * one thread at a time.
+ */
+final class GraphReader extends ReadObjects {
+
+    private final Classes classes;
+    private final TypeResolver resolver;
+    private final ReadContext context;
+    private final List<String> names = new ArrayList<>();
+    private final Nesting nesting = new Nesting();
+    /** By name, its class or the {@link Unfit} that says why there is none. */
+    private Map<String, Object> found = new HashMap<>();
+    /** By shape, its {@link Plan} or what is {@link Missing}. */
+    private Map<String, Object> plans = new HashMap<>();
+
+    private IdentityHashMap<Object, String> problems = new IdentityHashMap<>(1);
+    private @Nullable Cycles cycles;
+    /** How many references to unfinished objects were read. */
+    private int backwards;
+
+    GraphReader(Fory fory, Classes classes) {
+        this.classes = classes;
+        this.resolver = fory.getTypeResolver();
+        this.context = new ReadContext(
+                fory.getConfig(), new Generics(), resolver, this, new MetaStringReader(resolver.getSharedRegistry()));
+    }
+
+    Decoded read(MemoryBuffer buffer) {
+        context.prepare(buffer, null, false);
+        try {
+            Object value = next();
+            if (buffer.remaining() > 0) {
+                throw new Unfit("the bytes are damaged");
+            }
+            if (cycles != null) {
+                cycles.complete();
+            }
+            return new Decoded(value, problemOf(value));
+        } finally {
+            context.reset();
+        }
+    }
+
+    /** Reads a value. It is a {@link Later} if that does not exist yet. */
+    private @Nullable Object next() {
+        MemoryBuffer buffer = context.getBuffer();
+        byte flag = buffer.readByte();
+        if (isOwn(flag)) {
+            return readOwn(flag);
+        }
+        buffer.increaseReaderIndex(-1);
+        return context.readRef();
+    }
+
+    private @Nullable Object next(@Nullable Primitive primitive) {
+        return primitive == null ? next() : primitive.read(context);
+    }
+
+    @Override
+    @Nullable
+    Object readForFory(byte tag) {
+        Object value = readOwn(tag);
+        String problem = problemOf(value);
+        if (value instanceof Later || problem != null) {
+            throw problem != null ? new Unfit(problem) : Cycles.unbreakable("a class that serializes itself");
+        }
+        return value;
+    }
+
+    private @Nullable Object readOwn(byte tag) {
+        if (tag == Fory.REF_FLAG) {
+            return earlier(context.getBuffer().readVarUInt32());
+        }
+        int id = nextId();
+        String name = readName();
+        nesting.enter(id, tag);
+        Object value = switch (tag) {
+            case Tag.OBJECT -> readObject(id, name);
+            case Tag.CONSTANT -> readConstant(name, context.readString());
+            case Tag.JDK -> readJdk(id, JdkForms.named(name));
+            case Tag.CLASS ->
+                classOf(name) instanceof Unfit missing ? saved(name, Map.of(), missing.getMessage()) : classOf(name);
+            case Tag.SELF_WRITTEN -> readSelfWritten(id, name);
+            default -> throw new Unfit("the bytes are damaged");
+        };
+        nesting.leave();
+        setReadRef(id, value);
+        return value;
+    }
+
+    private Object earlier(int id) {
+        Object value = getReadRef(id);
+        if (nesting.isUnfinished(id) || value == null) {
+            backwards++;
+            if (value != null && (Layout.isOfJdk(value.getClass()) || value instanceof Object[])) {
+                cycles().lacksElements(value);
+            }
+        }
+        return value == null ? new Later(id) : value;
+    }
+
+    private String readName() {
+        int number = context.getBuffer().readVarUInt32();
+        if (number == 0) {
+            names.add(context.readString());
+        }
+        return names.get((number == 0 ? names.size() : number) - 1);
+    }
+
+    private Object classOf(String name) {
+        return found.computeIfAbsent(name, key -> {
+            try {
+                return classes.load(name, resolver);
+            } catch (Unfit e) {
+                return e;
+            }
+        });
+    }
+
+    private Object readConstant(String className, String name) {
+        Object type = classOf(className);
+        Object constant =
+                type instanceof Class<?> known ? Layout.of(known).constants.get(name) : null;
+        if (constant != null) {
+            return constant;
+        }
+        return saved(
+                className,
+                Map.of("name", name),
+                type instanceof Unfit missing
+                        ? missing.getMessage()
+                        : className + " has no constant " + name + " on this node. If it is new, use it only when all"
+                                + " nodes have it. If it was renamed or replaced, put @FormerName(\"" + name
+                                + "\") on its successor");
+    }
+
+    private Object readSelfWritten(int id, String shape) {
+        String problem = classes.planFor(shape, resolver).mapping().problemOfSelfWritten();
+        if (problem != null) {
+            throw new Unfit(problem);
+        }
+        preserveRefId(id);
+        return context.readNonRef();
+    }
+
+    private Object readObject(int id, String shapeText) {
+        Object plan = plans.computeIfAbsent(shapeText, key -> {
+            try {
+                return classes.planFor(shapeText, resolver);
+            } catch (Unfit e) {
+                return new Missing(Shape.parse(shapeText), String.valueOf(e.getMessage()));
+            }
+        });
+        if (plan instanceof Missing missing) {
+            return readSaved(id, missing.shape(), missing.why());
+        }
+        Mapping mapping = ((Plan) plan).mapping();
+        return mapping.problem != null ? readSaved(id, mapping.saved, mapping.problem) : readFields(id, (Plan) plan);
+    }
+
+    private record Missing(Shape shape, String why) {}
+
+    private Object readSaved(int id, Shape shape, String problem) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        SavedObject saved = saved(shape.className(), fields, problem);
+        setReadRef(id, saved);
+        for (Shape.Slot slot : shape.slots()) {
+            put(fields, slot.name(), next(slot.primitive()));
+        }
+        return saved;
+    }
+
+    private void put(Map<String, @Nullable Object> fields, String name, @Nullable Object value) {
+        fields.put(name, value);
+        if (value instanceof Later later) {
+            cycles().assign(later, object -> fields.put(name, object));
+        }
+    }
+
+    private Object readFields(int id, Plan plan) {
+        Mapping mapping = plan.mapping();
+        ObjectBuilder builder = new ObjectBuilder(plan, this::cycles);
+        setReadRef(id, builder.unfinished());
+        int before = backwards;
+        @Nullable Object[] values = new Object[mapping.targets.length];
+        String problem = builder.problem();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = next(mapping.saved.slots().get(i).primitive());
+            if (problem == null && mapping.targets[i] != null) {
+                problem = builder.set(i, values[i], problemOf(values[i]));
+            }
+        }
+        Object built = problem == null ? builder.build(backwards != before) : null;
+        if (built != null) {
+            return built;
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            put(fields, mapping.saved.slots().get(i).name(), values[i]);
+        }
+        return saved(mapping.saved.className(), fields, problem != null ? problem : builder.problem());
+    }
+
+    private Object readJdk(int id, JdkForm form) {
+        int before = backwards;
+        @Nullable Object[] parts = readAll();
+        if (Arrays.stream(parts).anyMatch(Later.class::isInstance)) {
+            throw Cycles.unbreakable("a value of the kind '" + form.name() + "'");
+        }
+        String problem = firstProblem(parts);
+        if (!form.filled()) {
+            return made(form, parts, problem, backwards != before);
+        }
+        context.reserveGraphMemory(JdkForms.bytesReservedBy(form, parts));
+        Object container = problem == null ? form.make().apply(parts) : null;
+        setReadRef(id, container);
+        @Nullable Object[] elements = readAll();
+        problem = problem != null ? problem : firstProblem(elements);
+        if (problem == null && backwards != before) {
+            cycles().fill(Objects.requireNonNull(container), elements);
+        } else if (problem == null) {
+            problem = fill(Objects.requireNonNull(container), elements);
+        }
+        if (problem == null) {
+            return Objects.requireNonNull(container);
+        }
+        Object plain = JdkForms.plain(form);
+        if (backwards != before) {
+            cycles().fill(plain, elements);
+        } else {
+            JdkForm.fill(plain, elements);
+        }
+        return withProblem(plain, problem);
+    }
+
+    private static @Nullable String fill(Object container, @Nullable Object[] elements) {
+        String kind = container.getClass().getSimpleName();
+        try {
+            return JdkForm.fill(container, elements)
+                    ? null
+                    : "elements of a " + kind + " that were different are equal now; check their equals or compareTo,"
+                            + " and the fields that these use";
+        } catch (RuntimeException e) {
+            return "a " + kind + " does not take its elements: " + FailureText.summaryOf(e);
+        }
+    }
+
+    private Object made(JdkForm form, @Nullable Object[] parts, @Nullable String problem, boolean inCycle) {
+        Object value;
+        try {
+            value = form.make().apply(parts);
+        } catch (RuntimeException e) {
+            if (problem != null && parts.length == 1) {
+                return Objects.requireNonNull(parts[0]); // what a wrapper wraps
+            }
+            // not the text of the exception, which can show a value
+            String why = "a value of the kind '" + form.name() + "' does not take its parts ("
+                    + e.getClass().getName() + "); elements that were different may be equal now";
+            return withProblem(new ArrayList<>(Arrays.asList(parts)), problem != null ? problem : why);
+        }
+        if (inCycle) {
+            cycles().checkLater(value);
+        }
+        return problem == null ? value : withProblem(value, problem);
+    }
+
+    private @Nullable Object[] readAll() {
+        int count = context.getBuffer().readVarUInt32();
+        if (count < 0 || count > context.getBuffer().remaining()) {
+            throw new Unfit("the bytes are damaged");
+        }
+        context.reserveGraphMemory(4L * count);
+        @Nullable Object[] values = new Object[count];
+        int kinds = count == 0 ? 0 : context.getBuffer().readByte();
+        for (int i = 0; i < count; i++) {
+            values[i] = next(Primitive.at(i, kinds));
+        }
+        return values;
+    }
+
+    private @Nullable String firstProblem(@Nullable Object[] values) {
+        for (int i = 0; i < values.length && !problems.isEmpty(); i++) {
+            if (problemOf(values[i]) != null) {
+                return problemOf(values[i]);
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String problemOf(@Nullable Object value) {
+        return value == null || problems.isEmpty() ? null : problems.get(value);
+    }
+
+    private SavedObject saved(String className, Map<String, @Nullable Object> fields, @Nullable String problem) {
+        return withProblem(new SavedObject(className, fields), String.valueOf(problem));
+    }
+
+    private <T> T withProblem(T value, String problem) {
+        problems.put(value, problem);
+        return value;
+    }
+
+    private Cycles cycles() {
+        if (cycles == null) {
+            cycles = new Cycles(this::getReadRef);
+        }
+        return cycles;
+    }
+
+    @Override
+    public void reset() {
+        super.reset();
+        names.clear();
+        nesting.clear();
+        found = new HashMap<>();
+        plans = new HashMap<>();
+        problems = new IdentityHashMap<>(1);
+        cycles = null;
+        backwards = 0;
+    }
+}

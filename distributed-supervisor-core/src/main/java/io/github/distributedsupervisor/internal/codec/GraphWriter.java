@@ -1,0 +1,216 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.codec.Ways.Way;
+import io.github.distributedsupervisor.internal.transport.Refusals;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.fory.Fory;
+import org.apache.fory.context.MetaStringWriter;
+import org.apache.fory.context.RefWriter;
+import org.apache.fory.context.WriteContext;
+import org.apache.fory.memory.MemoryBuffer;
+import org.apache.fory.type.Generics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a value and all that it refers to, each object once. Fory asks its {@link RefWriter} before each value whether
+ * that is written already. This one then writes the values that have a {@link Tag}, and leaves the others to Fory. Used
+ * by one thread at a time.
+ */
+final class GraphWriter implements RefWriter {
+
+    private final Ways ways;
+    private final WriteContext context;
+    private final Nesting nesting = new Nesting();
+    private final List<Object> viewed = new ArrayList<>();
+    private IdentityHashMap<Object, Integer> ids = new IdentityHashMap<>(8);
+    private Map<String, Integer> names = new HashMap<>();
+    private int count;
+    private boolean doubtful;
+
+    GraphWriter(Fory fory, Ways ways) {
+        this.ways = ways;
+        this.context = new WriteContext(
+                fory.getConfig(), new Generics(), fory.getTypeResolver(), this, new MetaStringWriter());
+    }
+
+    /** Returns whether only reading shows that the bytes can be read: with a cycle, or a class that writes itself. */
+    boolean write(Object value, MemoryBuffer buffer) {
+        context.prepare(buffer, null);
+        try {
+            context.writeRef(value);
+            if (viewed.stream().anyMatch(ids::containsKey)) {
+                throw new Unfit("it contains a map and also a view of it, such as its keySet(), which would no longer"
+                        + " follow the map; keep only the map, or copy the view");
+            }
+            return doubtful;
+        } finally {
+            context.reset();
+        }
+    }
+
+    @Override
+    public boolean writeRefOrNull(MemoryBuffer buffer, @Nullable Object value) {
+        if (value == null) {
+            buffer.writeByte(Fory.NULL_FLAG);
+            return true;
+        }
+        if (hasNoIdentity(value)) {
+            buffer.writeByte(Fory.NOT_NULL_VALUE_FLAG);
+            return false;
+        }
+        int id = count;
+        Integer earlier = ids.putIfAbsent(value, id);
+        if (earlier != null) {
+            doubtful |= nesting.isUnfinished(earlier);
+            buffer.writeByte(Fory.REF_FLAG);
+            buffer.writeVarUInt32(earlier);
+            return true;
+        }
+        count++;
+        Way way = ways.of(value.getClass());
+        if (way.tag() == Ways.BY_FORY || (value instanceof Class<?> type && type.isPrimitive())) {
+            buffer.writeByte(Fory.REF_VALUE_FLAG);
+            return false;
+        }
+        nesting.enter(id, way.tag());
+        writeTagged(buffer, value, way);
+        nesting.leave();
+        return true;
+    }
+
+    private static boolean hasNoIdentity(Object value) {
+        return value instanceof String
+                || value instanceof Long
+                || value instanceof Integer
+                || value instanceof Boolean
+                || value instanceof Double
+                || value instanceof Float
+                || value instanceof Short
+                || value instanceof Byte
+                || value instanceof Character;
+    }
+
+    private void writeTagged(MemoryBuffer buffer, Object value, Way way) {
+        Layout layout = way.layout();
+        if (value instanceof Class<?> type) {
+            ways.requireAllowed(type);
+            writeHead(buffer, Tag.CLASS, type.getName());
+        } else if (layout == null) {
+            writeJdk(buffer, value, Objects.requireNonNull(way.form()));
+        } else if (value instanceof Enum<?>
+                || (layout.members.isEmpty() && value == layout.constants.get(Layout.SINGLETON))) {
+            writeHead(buffer, Tag.CONSTANT, layout.type.getName());
+            context.writeString(value instanceof Enum<?> constant ? constant.name() : Layout.SINGLETON);
+        } else {
+            writeHead(buffer, way.tag(), layout.shapeText);
+            if (way.tag() == Tag.SELF_WRITTEN) {
+                doubtful = true;
+                context.writeNonRef(value);
+            } else {
+                writeFields(value, layout);
+            }
+        }
+    }
+
+    private void writeJdk(MemoryBuffer buffer, Object value, JdkForm form) {
+        writeHead(buffer, Tag.JDK, form.name());
+        Object map = JdkForms.mapBehind(form, value);
+        if (map != null) {
+            viewed.add(map);
+        }
+        writeAll(buffer, form.parts().apply(value));
+        if (form.filled()) {
+            writeAll(buffer, JdkForm.elementsOf(value));
+        }
+    }
+
+    private void writeFields(Object value, Layout layout) {
+        for (Member member : layout.members) {
+            try {
+                Object content = member.access().get(value);
+                Primitive primitive = member.slot().primitive();
+                if (primitive != null) {
+                    primitive.write(context, content);
+                } else {
+                    context.writeRef(content);
+                }
+            } catch (RuntimeException e) {
+                throw located(e, member);
+            }
+        }
+    }
+
+    private static Unfit located(RuntimeException failure, Member member) {
+        String field = member.field().getName();
+        String type = member.field().getDeclaringClass().getName();
+        if (member.field().isSynthetic() && field.startsWith("this$")) {
+            return new Unfit(
+                    type + " is an inner class, which contains the object around it; make the class static, or use a"
+                            + " record",
+                    failure,
+                    true);
+        }
+        if (failure instanceof Unfit unfit && unfit.isLocated()) {
+            return unfit;
+        }
+        String why = failure instanceof Unfit ? failure.getMessage() : Refusals.reasonOf(failure);
+        return new Unfit("in the field '" + field + "' of " + type + ": " + why, failure, true);
+    }
+
+    private void writeAll(MemoryBuffer buffer, @Nullable Object[] values) {
+        buffer.writeVarUInt32(values.length);
+        int kinds = Primitive.commonTo(values, 0) | (Primitive.commonTo(values, 1) << 4);
+        if (values.length > 0) {
+            buffer.writeByte(kinds);
+        }
+        for (int i = 0; i < values.length; i++) {
+            Primitive primitive = Primitive.at(i, kinds);
+            if (primitive == null) {
+                context.writeRef(values[i]);
+            } else {
+                primitive.write(context, Objects.requireNonNull(values[i]));
+            }
+        }
+    }
+
+    /** Writes a name in full the first time, and afterwards its number. */
+    private void writeHead(MemoryBuffer buffer, byte tag, String name) {
+        buffer.writeByte(tag);
+        Integer earlier = names.putIfAbsent(name, names.size() + 1);
+        buffer.writeVarUInt32(earlier == null ? 0 : earlier);
+        if (earlier == null) {
+            context.writeString(name);
+        }
+    }
+
+    @Override
+    public boolean writeRefValueFlag(MemoryBuffer buffer, Object value) {
+        return !writeRefOrNull(buffer, value);
+    }
+
+    @Override
+    public boolean writeNullFlag(MemoryBuffer buffer, @Nullable Object value) {
+        return value == null && writeRefOrNull(buffer, null);
+    }
+
+    @Override
+    public void replaceRef(Object original, Object replacement) {
+        // the original keeps its own number, under which the reader puts what it has read
+    }
+
+    @Override
+    public void reset() {
+        ids = new IdentityHashMap<>(8); // clearing would take as long as the largest value ever written
+        names = new HashMap<>();
+        nesting.clear();
+        viewed.clear();
+        count = 0;
+        doubtful = false;
+    }
+}

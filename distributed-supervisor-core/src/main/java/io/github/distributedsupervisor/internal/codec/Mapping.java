@@ -1,0 +1,114 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.codec.Shape.Slot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Which field of today's class gets each field of a saved version. */
+final class Mapping {
+
+    final Shape saved;
+    final Layout layout;
+    /** For each saved field; null when its value is dropped. */
+    final @Nullable Member[] targets;
+    /** For each saved field, whether it has another type today. */
+    final boolean[] retyped;
+    /** The fields that were not saved. */
+    final List<Member> added;
+    /** Why no object can be read; null when that depends on the values. */
+    final @Nullable String problem;
+
+    Mapping(Shape saved, Layout layout) {
+        this.saved = saved;
+        this.layout = layout;
+        this.targets = new Member[saved.slots().size()];
+        this.retyped = new boolean[targets.length];
+        this.added = new ArrayList<>(layout.members);
+        // former names first, because another field may have taken the old name
+        match((old, now) -> now.formerNames().contains(old.name()) && !has(saved, now.name()));
+        match((old, now) -> old.formerNames().contains(now.name()) && !has(layout.shape, old.name()));
+        match((old, now) -> old.name().equals(now.name()));
+        this.problem = possibleRename();
+    }
+
+    private static boolean has(Shape shape, String name) {
+        return shape.slots().stream().anyMatch(slot -> slot.name().equals(name));
+    }
+
+    private void match(BiPredicate<Slot, Slot> same) {
+        for (int i = 0; i < targets.length; i++) {
+            Slot old = saved.slots().get(i);
+            for (Member member : List.copyOf(added)) {
+                if (targets[i] == null && same.test(old, member.slot())) {
+                    targets[i] = member;
+                    retyped[i] = !old.type().equals(member.slot().type());
+                    added.remove(member);
+                }
+            }
+        }
+    }
+
+    /** The saved fields that no field gets, and that the class does not declare as removed. */
+    List<Slot> dropped() {
+        List<Slot> dropped = new ArrayList<>();
+        for (int i = 0; i < targets.length; i++) {
+            if (targets[i] == null
+                    && !layout.shape.removed().contains(saved.slots().get(i).name())) {
+                dropped.add(saved.slots().get(i));
+            }
+        }
+        return dropped;
+    }
+
+    private @Nullable String possibleRename() {
+        for (Slot old : dropped()) {
+            List<String> similar = added.stream()
+                    .map(Member::slot)
+                    .filter(now -> now.sort() == old.sort() && !saved.removed().contains(now.name()))
+                    .map(now -> "'" + now.name() + "'")
+                    .toList();
+            if (!similar.isEmpty()) {
+                return layout.type.getName() + " was written with the field '" + old.name() + "', but has "
+                        + String.join(" and ", similar) + " instead. If the field was renamed, put @FormerName(\""
+                        + old.name() + "\") on it. If its value may be dropped, put @RemovedFields(\"" + old.name()
+                        + "\") on the class";
+            }
+        }
+        return null;
+    }
+
+    /** Like {@link #problem}, for a class that serializes itself. Fory converts none of its fields reliably. */
+    @Nullable
+    String problemOfSelfWritten() {
+        String advice = "the class serializes itself; keep its fields as they are, or use another class";
+        List<String> changed = new ArrayList<>();
+        for (int i = 0; i < targets.length; i++) {
+            if (retyped[i] || (targets[i] == null && layout.isReadByPosition())) {
+                changed.add("'" + saved.slots().get(i).name() + "'");
+            }
+        }
+        if (layout.isReadByPosition()) {
+            added.forEach(member -> changed.add("'" + member.slot().name() + "'"));
+        }
+        return changed.isEmpty()
+                ? problemWithoutFormerNames(advice)
+                : layout.type.getName() + " has changed in " + String.join(" and ", changed) + ", but " + advice;
+    }
+
+    /** Like {@link #problem}, for bytes whose fields Fory assigns. It knows no former names. */
+    @Nullable
+    String problemWithoutFormerNames(String advice) {
+        for (int i = 0; i < targets.length; i++) {
+            Member target = targets[i];
+            String old = saved.slots().get(i).name();
+            if (target != null && !target.slot().name().equals(old)) {
+                return "the field '" + old + "' of " + layout.type.getName() + " cannot be read into '"
+                        + target.slot().name() + "', because " + advice;
+            }
+        }
+        return problem;
+    }
+}

@@ -1,0 +1,165 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.codec.Classes.Plan;
+import io.github.distributedsupervisor.internal.codec.Cycles.Later;
+import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.support.FatalError;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one object of the application from the saved values of its fields. */
+final class ObjectBuilder {
+
+    private static final Object[] NONE = {};
+
+    private final Plan plan;
+    private final Layout layout;
+    private final Supplier<Cycles> cycles;
+    private final @Nullable Object[] components;
+    private @Nullable Object object;
+    private @Nullable String problem;
+
+    ObjectBuilder(Plan plan, Supplier<Cycles> cycles) {
+        this.plan = plan;
+        this.layout = plan.mapping().layout;
+        this.cycles = cycles;
+        this.components = layout.type.isRecord() ? layout.emptyComponents() : NONE;
+        if (Modifier.isAbstract(layout.type.getModifiers())) {
+            problem = layout.type.getName() + " is abstract now, but an object of it was written";
+        } else if (!layout.type.isRecord()) {
+            object = construct();
+        }
+        if (problem == null && !plan.initialValues().isEmpty()) {
+            plan.initialValues().forEach((member, value) -> assign(member, value.get()));
+        }
+    }
+
+    /** The object, so that its parts can refer to it; null for a record, which does not exist before its parts. */
+    @Nullable
+    Object unfinished() {
+        return object;
+    }
+
+    /** Why there is no object; null when nothing is known against it. */
+    @Nullable
+    String problem() {
+        return problem;
+    }
+
+    /**
+     * Gives the object the value of a saved field.
+     *
+     * @param problemOfValue why the value could not be read; null when it could
+     * @return why the object cannot take it; null when it can
+     */
+    @Nullable
+    String set(int index, @Nullable Object saved, @Nullable String problemOfValue) {
+        Member member = Objects.requireNonNull(plan.mapping().targets[index]);
+        if (problemOfValue != null) {
+            return problemOfValue.startsWith("in the field")
+                    ? problemOfValue
+                    : "in " + nameOf(member) + ": " + problemOfValue;
+        }
+        if (saved instanceof Later later) {
+            if (layout.type.isRecord()) {
+                throw Cycles.unbreakable(nameOf(member));
+            }
+            cycles.get().assign(later, value -> {
+                String misfit = set(index, value, null);
+                if (misfit != null) {
+                    throw new Unfit(misfit);
+                }
+            });
+            return null;
+        }
+        boolean retyped = plan.mapping().retyped[index];
+        Class<?> type = member.field().getType();
+        Object value = retyped ? Types.converted(saved, type) : saved;
+        // the elements need a look only if the type has changed
+        boolean fits = !retyped
+                && (value == null ? !type.isPrimitive() : member.boxed().isInstance(value));
+        String misfit = fits ? null : Types.misfit(value, member.field().getGenericType());
+        if (misfit != null) {
+            return nameOf(member) + " was written as "
+                    + plan.mapping().saved.slots().get(index).type() + " with " + misfit + ", which its type "
+                    + member.slot().type() + " cannot hold; add a field with another name instead of changing the type";
+        }
+        assign(member, value);
+        return null;
+    }
+
+    private void assign(Member member, @Nullable Object value) {
+        if (layout.type.isRecord()) {
+            components[member.component()] = value;
+        } else {
+            member.access().set(object, value);
+        }
+    }
+
+    /**
+     * Completes the object.
+     *
+     * @param inCycle whether a part refers to an object that is not complete yet
+     * @return null when there is a {@link #problem}
+     */
+    @Nullable
+    Object build(boolean inCycle) {
+        if (layout.type.isRecord()) {
+            object = construct();
+            if (object != null && inCycle) {
+                checkCopies(object);
+            }
+        }
+        return object == null || layout.readResolve == null ? object : resolved(object, layout.readResolve);
+    }
+
+    private @Nullable Object resolved(Object read, Method readResolve) {
+        try {
+            return Objects.requireNonNull(readResolve.invoke(read), "it returned null");
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            return refusedBy("readResolve", e);
+        }
+    }
+
+    /** The constructor of a record may have copied a collection, which is then not completed with the original. */
+    private void checkCopies(Object record) {
+        for (Member member : layout.members) {
+            Object given = components[member.component()];
+            Object kept = member.access().get(record);
+            if (kept != given) {
+                if (cycles.get().isIncomplete(given)) {
+                    throw Cycles.unbreakable(nameOf(member));
+                }
+                cycles.get().checkLater(kept);
+            }
+        }
+    }
+
+    private @Nullable Object construct() {
+        try {
+            return layout.type.isRecord()
+                    ? layout.instantiator().newInstanceWithArguments(components)
+                    : layout.instantiator().newInstance();
+        } catch (RuntimeException e) {
+            return refusedBy("the constructor", e);
+        }
+    }
+
+    private @Nullable Object refusedBy(String method, Exception failure) {
+        VirtualMachineError fatal = FatalError.of(failure);
+        if (fatal != null) {
+            throw fatal;
+        }
+        problem = method + " of " + layout.type.getName() + " refuses what was written: "
+                + FailureText.summaryOf(failure.getCause() != null ? failure.getCause() : failure);
+        return null;
+    }
+
+    private String nameOf(Member member) {
+        return "the field '" + member.slot().name() + "' of " + layout.type.getName();
+    }
+}

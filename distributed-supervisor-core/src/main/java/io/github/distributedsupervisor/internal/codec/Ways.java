@@ -1,0 +1,94 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.SavedObject;
+import io.github.distributedsupervisor.internal.transport.AllowedTypes;
+import io.github.distributedsupervisor.internal.transport.Refusals;
+import java.io.Serializable;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides how the objects of each class are written, or that they are refused. Any thread. */
+final class Ways {
+
+    /**
+     * How the objects of a class are written.
+     *
+     * @param tag a {@link Tag}; {@link #BY_FORY} for none
+     */
+    record Way(byte tag, @Nullable Layout layout, @Nullable JdkForm form) {}
+
+    static final byte BY_FORY = 0;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Ways.class);
+
+    private final AllowedTypes allowed;
+    private final Map<Class<?>, Way> known = new ConcurrentHashMap<>();
+
+    Ways(AllowedTypes allowed) {
+        this.allowed = allowed;
+    }
+
+    /** Throws {@link Unfit} when the class is refused. */
+    Way of(Class<?> type) {
+        Way way = known.get(type);
+        if (way == null) {
+            way = decide(type);
+            known.put(type, way);
+        }
+        return way;
+    }
+
+    /** Throws {@link Unfit} when the name of the class may not be in the bytes. */
+    void requireAllowed(Class<?> type) {
+        if (!allowed.allows(type.getName())) {
+            throw new Unfit(
+                    Layout.isOfJdk(type) && !type.isHidden()
+                            ? "it contains a " + type.getTypeName()
+                                    + ", but only value types and collections of the JDK"
+                                    + " are allowed; keep only data in it, or make that field transient"
+                            : Refusals.ofClass(type.getName()));
+        }
+    }
+
+    private Way decide(Class<?> type) {
+        JdkForm form = JdkForms.of(type);
+        if (form != null) {
+            return new Way(Tag.JDK, null, form);
+        }
+        if (type == Class.class) {
+            return new Way(Tag.CLASS, null, null);
+        }
+        if (type.isHidden() && !Serializable.class.isAssignableFrom(type)) {
+            throw new Unfit(Refusals.ofClass(type.getName()));
+        }
+        if (type == SavedObject.class) {
+            throw new Unfit("it still contains a SavedObject; upgradeState must convert or drop each one");
+        }
+        if (Proxy.isProxyClass(type)) {
+            throw new Unfit("it contains the proxy " + type.getName() + ", such as a bean or a child, which exists on"
+                    + " this node only; keep its name instead, or make that field transient");
+        }
+        if (Enum.class.isAssignableFrom(type)) {
+            Class<?> declaring = type.isEnum() ? type : type.getSuperclass();
+            requireAllowed(declaring);
+            return new Way(Tag.CONSTANT, Layout.of(declaring), null);
+        }
+        if (!Throwable.class.isAssignableFrom(type) || !Layout.isOfJdk(type)) { // Fory knows a few of these
+            requireAllowed(type);
+        }
+        if (Layout.isOfJdk(type) || type.isHidden()) {
+            return new Way(BY_FORY, null, null);
+        }
+        if (type.isAnonymousClass()) {
+            LOG.warn(
+                    "{} is an anonymous class in a message or state. The compiler numbers these, so a later version can"
+                            + " take another class for it; give it a name",
+                    type.getName());
+        }
+        return new Way(Layout.writesItself(type) ? Tag.SELF_WRITTEN : Tag.OBJECT, Layout.of(type), null);
+    }
+}

@@ -1,0 +1,32 @@
+package io.github.distributedsupervisor.internal.state;
+
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.lang.reflect.Type;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the default codec can do for states and arguments in addition. */
+public interface StateCodec extends MessageCodec {
+
+    /**
+     * A decoded value.
+     *
+     * @param value has a {@code SavedObject} in the place of each object that today's classes cannot take
+     * @param problem why the first of them cannot be taken; null when there is none
+     */
+    record Decoded(@Nullable Object value, @Nullable String problem) {}
+
+    /** Decodes as much as possible. The value is expected to have this type. */
+    Decoded decodeLeniently(byte[] bytes, Type expected);
+
+    /** Encodes a value now. The result gives its bytes in the format that the cluster writes at that later time. */
+    Supplier<byte[]> encodeAhead(Object value);
+
+    /**
+     * Looks at the state of a child that has started, if it is the first of its class. Returns why it cannot be saved;
+     * null when nothing is known against it.
+     */
+    @Nullable
+    String inspectOnce(Stateful<?> child);
+}

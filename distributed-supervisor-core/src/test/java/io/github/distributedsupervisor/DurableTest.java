@@ -1,0 +1,224 @@
+package io.github.distributedsupervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.exception.ChildReplyException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An answer of a durable child leaves only when the state behind it is confirmed. */
+class DurableTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final MemoryStore store = new MemoryStore();
+    private final AtomicInteger handled = new AtomicInteger();
+    private final TestCluster cluster = new TestCluster(builder -> builder.store(store)
+            .callTimeout(PATIENCE)
+            .childType("account", arguments -> new Account())
+            .childType(Stateless.class));
+    private ChildRef account;
+    private volatile int version = 1;
+
+    @Durable
+    interface Safe {}
+
+    private final class Account implements Child, Stateful<Object>, Safe {
+        private final int ownVersion = version;
+        private long balance;
+        private boolean spoiled;
+        private ChildContext context;
+
+        @Override
+        public void onStart(ChildContext newContext) {
+            context = newContext;
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // the supervisor waits for it
+        public Object onCall(Object message) {
+            handled.incrementAndGet();
+            balance += message.equals("read") ? 0 : 1;
+            switch ((String) message) {
+                case "crash" -> throw new IllegalStateException("told to");
+                case "refuse" -> throw new ChildReplyException("refused");
+                case "spoil" -> spoiled = true;
+                case "checkpoint" -> context.checkpoint();
+                case "later" -> {
+                    return CompletableFuture.supplyAsync(() -> balance);
+                }
+                default -> {}
+            }
+            return balance;
+        }
+
+        @Override
+        public void onCast(Object message) {
+            balance++;
+        }
+
+        @Override
+        public Object captureState() {
+            return spoiled ? new Random() : (Object) balance;
+        }
+
+        @Override
+        public int stateVersion() {
+            return ownVersion;
+        }
+
+        @Override
+        public Object upgradeState(Object state, int from) {
+            return from < ownVersion ? state : Stateful.super.upgradeState(state, from);
+        }
+
+        @Override
+        public void restoreState(Object state) {
+            balance = (Long) state;
+        }
+    }
+
+    @Durable
+    static class Stateless implements Child {}
+
+    @BeforeEach
+    void start() {
+        cluster.add();
+        account = cluster.first().startChild(ChildSpec.of("account").name("account"));
+    }
+
+    @AfterEach
+    void stop() {
+        store.gate.countDown();
+        cluster.close();
+    }
+
+    private long revision() {
+        return store.children.get("account").revision();
+    }
+
+    private long balanceAfterAllWereKilled() {
+        cluster.killAll();
+        cluster.nodes.clear();
+        cluster.add();
+        return cluster.first().call("account", "read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"add", "later", "checkpoint", "refuse"})
+    void answerSurvivesTheKillOfAllNodes(String message) {
+        assertThat(account.callAsync(message)
+                        .exceptionally(Throwable::getMessage)
+                        .join())
+                .asString()
+                .matches("1|.*refused.*");
+
+        assertThat(balanceAfterAllWereKilled()).isEqualTo(1);
+    }
+
+    @Test
+    void unchangedStateCostsNoWrite() {
+        account.call("add");
+        long before = revision();
+
+        IntStream.range(0, 20).forEach(i -> account.call("read"));
+        assertThat(revision()).isEqualTo(before);
+
+        account.cast("add");
+        await().until(() -> revision() == before + 1);
+    }
+
+    private List<CompletableFuture<Long>> callWhileTheStoreWaits(List<String> messages) {
+        account.call("read");
+        handled.set(0);
+        store.gate = new CountDownLatch(1);
+        List<CompletableFuture<Long>> answers = messages.stream()
+                .map(message -> account.<Long>callAsync(message))
+                .toList();
+        await().until(() -> handled.get() == messages.size() && store.blocked.get() > 0);
+        return answers;
+    }
+
+    @Test
+    void waitingCallsShareAWriteAndReadsWaitToo() {
+        List<CompletableFuture<Long>> answers =
+                callWhileTheStoreWaits(Stream.concat(Collections.nCopies(20, "add").stream(), Stream.of("read"))
+                        .toList());
+        long before = revision();
+        assertThat(answers).noneMatch(CompletableFuture::isDone);
+
+        store.gate.countDown();
+
+        assertThat(answers.stream().map(CompletableFuture::join)).isSorted().endsWith(20L, 20L);
+        assertThat(revision()).isEqualTo(before + 2);
+    }
+
+    @Test
+    void crashTakesBackOnlyItsOwnChange() {
+        List<CompletableFuture<Long>> answers = callWhileTheStoreWaits(List.of("add", "add", "crash"));
+
+        store.gate.countDown();
+
+        assertThat(answers.get(1).join()).isEqualTo(2);
+        assertThatThrownBy(answers.get(2)::join).hasMessageContaining("told to");
+        assertThat(account.<Long>call("read")).isEqualTo(2);
+    }
+
+    @Test
+    void answersWaitUntilTheStoreIsBack() {
+        account.call("add");
+        store.failing = true;
+
+        List<CompletableFuture<Long>> answers = List.of(account.callAsync("add"), account.callAsync("read"));
+        await().during(Duration.ofSeconds(2)).until(() -> answers.stream().noneMatch(CompletableFuture::isDone));
+        store.failing = false;
+
+        assertThat(answers.stream().map(CompletableFuture::join)).containsExactly(2L, 2L);
+        assertThat(balanceAfterAllWereKilled()).isEqualTo(2);
+    }
+
+    @Test
+    void rollbackDoesNotContinueFromAnOlderState() {
+        account.call("add");
+        version = 2;
+        cluster.first().operations().restart("account");
+        account.call("add");
+
+        version = 1;
+        cluster.first().operations().restart("account");
+        await().until(() ->
+                !cluster.first().whereis("account").orElseThrow().failures().isEmpty());
+        version = 2;
+
+        assertThat(account.<Long>call("read")).isEqualTo(2);
+    }
+
+    @Test
+    void stateThatCannotBeSavedIsACrash() {
+        account.call("add");
+
+        assertThatThrownBy(() -> account.call("spoil")).hasMessageContaining("java.util.Random");
+
+        assertThat(account.<Long>call("read")).isEqualTo(1);
+    }
+
+    @Test
+    void childWithoutStateCannotBeDurable() {
+        assertThatThrownBy(() -> cluster.first().startChild(Stateless.class))
+                .hasMessageContaining("implement Stateful");
+    }
+}

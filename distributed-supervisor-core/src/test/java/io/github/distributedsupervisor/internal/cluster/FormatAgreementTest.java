@@ -1,0 +1,57 @@
+package io.github.distributedsupervisor.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.decisions.Electorate;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** New bytes are written only when all nodes read them. */
+class FormatAgreementTest {
+
+    private final FormatAgreement agreement = new FormatAgreement();
+
+    private static Announcement node(NodeState state, int format, String settings) {
+        return new Announcement("id", "name", state, 0, settings, 1, Electorate.NONE, null, 0, format);
+    }
+
+    @Test
+    void waitsForSilentMembersAndForEarlierVersionsThatOnlyCall() {
+        assertThat(agreement.reach(List.of(node(NodeState.READY, 7, "")), false))
+                .isFalse();
+        assertThat(agreement.reach(List.of(node(NodeState.ABSENT, 0, "")), true))
+                .isFalse();
+        assertThat(agreement.addTo("a=b\n")).isEqualTo("a=b\n");
+
+        assertThat(agreement.reach(List.of(node(NodeState.READY, 7, "")), true)).isTrue();
+    }
+
+    @Test
+    void newNodeFollowsAClusterThatHasSwitched() {
+        agreement.reach(List.of(), true);
+        String settings = agreement.addTo("a=b\n");
+
+        assertThat(new FormatAgreement().reach(List.of(node(NodeState.READY, 7, settings)), false))
+                .isTrue();
+        assertThat(new FormatAgreement()
+                        .reach(List.of(node(NodeState.READY, 7, settings), node(NodeState.ABSENT, 0, "")), true))
+                .as("the earlier version is about to be refused")
+                .isTrue();
+        assertThat(new NodeIdentity(null, Map.of("a", "b")).differencesFrom(settings))
+                .isEmpty();
+    }
+
+    @Test
+    void goesBackOnlyForAnEarlierVersionThatTakesPart() {
+        agreement.reach(List.of(), true);
+
+        agreement.heard(node(NodeState.ABSENT, 0, ""));
+        assertThat(agreement.isReached()).isTrue();
+
+        agreement.heard(node(NodeState.READY, 0, ""));
+        assertThat(agreement.isReached()).isFalse();
+    }
+}
