@@ -1,0 +1,78 @@
+package io.github.distributedsupervisor.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.Stateful;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateSamplesTest {
+
+    @TempDir
+    private Path directory;
+
+    static final class Before implements Stateful<List<String>> {
+        List<String> users = List.of();
+
+        @Override
+        public List<String> captureState() {
+            return users;
+        }
+
+        @Override
+        public void restoreState(List<String> state) {
+            users = state;
+        }
+    }
+
+    static class After implements Stateful<Set<String>> {
+        Set<String> users = Set.of();
+
+        @Override
+        public Set<String> captureState() {
+            return users;
+        }
+
+        @Override
+        public void restoreState(Set<String> state) {
+            users = state;
+        }
+    }
+
+    static final class Upgrading extends After {
+        @Override
+        public int stateVersion() {
+            return 2;
+        }
+
+        @Override
+        public Set<String> upgradeState(Object state, int version) {
+            return Set.of(((List<?>) state).toArray(String[]::new));
+        }
+    }
+
+    @Test
+    void sampleIsWrittenOnceAndReadAsANodeWould() {
+        Path file = directory.resolve("states/room.state");
+        Before room = new Before();
+        room.users = List.of("ada");
+        StateSamples.keep(file, room);
+        StateSamples.keep(file, new Before());
+
+        assertThat(StateSamples.assertRestores(file, new Before()).users).containsExactly("ada");
+        assertThat(StateSamples.assertRestores(file, new Upgrading()).users).containsExactly("ada");
+        assertThatThrownBy(() -> StateSamples.assertRestores(file, new After()))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("room.state", "Set<java.lang.String>");
+    }
+
+    @Test
+    void missingSampleFails() {
+        assertThatThrownBy(() -> StateSamples.assertRestores(directory.resolve("none"), new Before()))
+                .isInstanceOf(AssertionError.class);
+    }
+}
