@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.test.WitnessLog.Event;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,23 @@ import org.jspecify.annotations.Nullable;
  * when the call began, and the line of a tick that is more than 1 s late says when the tick was due.
  */
 @SupervisedChild("counter")
-public final class CounterChild implements Child, Stateful<Long> {
+public final class CounterChild implements Child, Stateful<CounterChild.Count> {
 
     /** Adds one. Like the other messages, it is answered with the count. */
-    static final String INCREMENT = "increment";
+    static final Add INCREMENT = new Add(Unit.CALLS);
     /** Adds one and saves the state. */
     static final String COMMIT = "commit";
 
     static final String COUNT = "count";
+
+    // objects, not simple values, so that they pass through the codec
+    enum Unit {
+        CALLS
+    }
+
+    record Add(Unit unit) {}
+
+    record Count(long value, List<Unit> units) {}
 
     private static final Duration FINE = Duration.ofMillis(20);
     private static final long QUICK_NANOS = 1_000_000;
@@ -87,14 +97,14 @@ public final class CounterChild implements Child, Stateful<Long> {
     }
 
     @Override
-    public Long captureState() {
+    public Count captureState() {
         services.points().reach(FaultPoint.CAPTURING, here().name());
-        return count;
+        return new Count(count, List.of(Unit.CALLS));
     }
 
     @Override
-    public void restoreState(Long state) {
-        count = state;
+    public void restoreState(Count state) {
+        count = state.value();
     }
 
     private ChildContext here() {

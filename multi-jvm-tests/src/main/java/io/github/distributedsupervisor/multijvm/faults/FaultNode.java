@@ -41,6 +41,7 @@ final class FaultNode {
         this.hazelcast = Hazelcast.newHazelcastInstance(FastProfile.hazelcast(options));
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
                 .nodeName(options.node())
+                .messagePackage(CounterChild.class.getPackageName())
                 .childType(ChildSpec.typeOf(CounterChild.class), new Counters(services))
                 .childType(ChildSpec.typeOf(PoisonChild.class), new Poisons(options.directory()));
         Path store = options.store();

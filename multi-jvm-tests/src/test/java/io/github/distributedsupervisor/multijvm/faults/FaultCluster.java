@@ -124,7 +124,7 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /** Nodes that are launched from now on use the core of a release, and its libraries. */
-    private void useRelease(Path jars) {
+    void useRelease(Path jars) {
         classPath = Stream.concat(
                         Stream.of(jars.toAbsolutePath() + File.separator + "*"),
                         Stream.of(classPathOfTheBuild().split(File.pathSeparator))

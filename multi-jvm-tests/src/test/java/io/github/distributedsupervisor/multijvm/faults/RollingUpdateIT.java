@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import java.nio.file.Path;
@@ -30,8 +32,13 @@ class RollingUpdateIT {
                 assertThat(cluster.node(i).ask("build")).containsEntry("released", 0L);
                 cluster.load(i, Scenario.SEED + i);
                 cluster.awaitFairShares(0, 1, 2);
+                if (i < cluster.size() - 1) {
+                    await("no record is converted beside a node of the release")
+                            .until(() -> unconverted(cluster, 0), left -> left > 100);
+                }
             }
             awaitCallsOfEachNode(cluster);
+            await().until(() -> unconverted(cluster, 0) + unconverted(cluster, 1) + unconverted(cluster, 2) == 0);
             cluster.unloadAll();
 
             Map<String, Long> counts = cluster.tally().counts(cluster.node(0));
@@ -39,7 +46,18 @@ class RollingUpdateIT {
             verdict.assertOneInstanceOfEach();
             assertThat(verdict.gaps()).isNotEmpty().allMatch(Gap::graceful);
             cluster.tally().assertCountedOnce(counts);
+
+            cluster.stop(2);
+            cluster.useRelease(RELEASE);
+            assertThatThrownBy(() -> cluster.restart(2))
+                    .as("a late rollback")
+                    .isInstanceOf(IllegalStateException.class);
+            assertThat(cluster.directory().resolve("node-2.log")).content().contains("earlier versions cannot join");
         }
+    }
+
+    private static long unconverted(FaultCluster cluster, int node) throws InterruptedException {
+        return cluster.node(node).ask("unconverted").get("records");
     }
 
     private static void awaitCallsOfEachNode(FaultCluster cluster) throws InterruptedException {
