@@ -89,6 +89,22 @@
       <artifactId>spring-security-web</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: a call that method security or bean validation refuses, and the context of the caller. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.validation</groupId>
+      <artifactId>jakarta.validation-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>context-propagation</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Optional: the store, where the application has a DataSource. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -123,6 +139,17 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-config</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- @Validated on children and jobs. -->
+    <dependency>
+      <groupId>org.hibernate.validator</groupId>
+      <artifactId>hibernate-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-el</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The endpoint as the web sees it. -->
@@ -263,6 +290,12 @@
                 <dep>org.springframework.boot:spring-boot-health</dep>
                 <!-- Configures the reactive web server of a test. -->
                 <dep>org.springframework.boot:spring-boot-webflux</dep>
+                <!-- Found by Spring at run time. -->
+                <dep>org.hibernate.validator:hibernate-validator</dep>
+                <dep>org.apache.tomcat.embed:tomcat-embed-el</dep>
+                <!-- Optional, and not yet referred to. -->
+                <dep>jakarta.validation:jakarta.validation-api</dep>
+                <dep>io.micrometer:context-propagation</dep>
                 <!-- Drivers, named by their URLs. -->
                 <dep>com.h2database:h2</dep>
                 <dep>org.postgresql:postgresql</dep>
