@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.DueRun;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
@@ -28,6 +29,8 @@ final class DueRuns {
     private static final int SWEEPS_AWAKE = 4;
     /** The delay before an interrupted run is repeated, if the child did not stop. */
     private static final long REPEAT_MILLIS = 1_000;
+    /** The delay before a run is repeated that the child has put off. */
+    private static final long PUT_OFF_MILLIS = 100;
     /** The delay before the next attempt to calculate the time of a run. */
     private static final long CALCULATE_AGAIN_MILLIS = 60_000;
 
@@ -165,6 +168,10 @@ final class DueRuns {
 
         @Override
         public void ended(long firedAt, @Nullable String failure, @Nullable Long again) {
+            if (again != null && again == Due.PUT_OFF.toEpochMilli()) {
+                repeatAfter(PUT_OFF_MILLIS);
+                return;
+            }
             runs.onControl(this, () -> {
                 PastRun past = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
                 runs.host.events.ran(child, run.name(), past);
@@ -174,9 +181,13 @@ final class DueRuns {
 
         @Override
         public void notDone() {
+            repeatAfter(REPEAT_MILLIS);
+        }
+
+        private void repeatAfter(long millis) {
             runs.onControl(this, () -> {
                 child.inRun = null;
-                runs.setAlarm(child, isPlanned() ? runs.time.epochMillis() + REPEAT_MILLIS : 0);
+                runs.setAlarm(child, isPlanned() ? runs.time.epochMillis() + millis : 0);
             });
         }
     }
