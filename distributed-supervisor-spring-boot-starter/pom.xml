@@ -117,6 +117,26 @@
       <artifactId>reactor-core</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: scheduled methods that are suspending functions of Kotlin. -->
+    <dependency>
+      <groupId>org.jetbrains.kotlinx</groupId>
+      <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <!-- Optional: keeps Hazelcast from becoming the JCache provider of the application. -->
+    <dependency>
+      <groupId>javax.cache</groupId>
+      <artifactId>cache-api</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
     <!-- Only for javac: the health classes of Spring Boot carry Jackson annotations. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -240,6 +260,18 @@
               <version>${spring-boot.version}</version>
             </path>
           </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Most applications do not have these. Other modules test the starter with them. -->
+          <classpathDependencyExcludes>
+            <exclude>javax.cache:cache-api</exclude>
+            <exclude>org.jetbrains.kotlin:kotlin-stdlib</exclude>
+            <exclude>org.jetbrains.kotlinx:kotlinx-coroutines-core-jvm</exclude>
+          </classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

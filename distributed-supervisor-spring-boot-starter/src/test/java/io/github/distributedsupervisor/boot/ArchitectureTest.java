@@ -78,7 +78,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; describe a new one in docs/limits.md, then count it here")
                 .allMatch(page::contains)
-                .hasSize(5);
+                .hasSize(7);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -51,5 +52,10 @@ class SupervisorAutoConfiguration {
     @Bean
     SupervisorLifecycle supervisorLifecycle(SupervisorFactory factory) {
         return new SupervisorLifecycle(factory);
+    }
+
+    @Bean
+    PausedNode supervisorPausedNode(ApplicationContext context) {
+        return new PausedNode(context);
     }
 }

@@ -13,7 +13,7 @@ import org.springframework.context.SmartLifecycle;
  */
 final class SupervisorLifecycle implements SmartLifecycle {
 
-    /** Starts before the web server and stops after it. The task executors stop later. */
+    /** Starts before the web server and stops after it. The task executors stop later. The package once has a copy. */
     static final int PHASE = DEFAULT_PHASE - 4096;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(SupervisorLifecycle.class);

@@ -3,20 +3,38 @@ package io.github.distributedsupervisor.boot.once;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.StopReason;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.context.SmartLifecycle;
 
-/** The child that starts and stops a lifecycle bean. */
+/** The child that starts and stops a lifecycle bean. The bean runs while this child runs and Spring permits it. */
 final class LifecycleChild implements Child {
 
     private final SmartLifecycle bean;
+    private final LifecyclePermit permit;
+    private boolean started;
 
-    LifecycleChild(SmartLifecycle bean) {
+    LifecycleChild(SmartLifecycle bean, LifecyclePermit permit) {
         this.bean = bean;
+        this.permit = permit;
     }
 
     @Override
     public void onStart(ChildContext context) {
+        permit.onChange(() -> context.schedule(Duration.ZERO, this::follow));
+        follow();
+    }
+
+    private void follow() {
+        if (!started && permit.gate().enter(this)) {
+            start();
+        } else if (started && !permit.gate().isOpen()) {
+            stop();
+        }
+    }
+
+    private void start() {
+        started = true;
         try {
             bean.start();
         } catch (RuntimeException | Error e) {
@@ -31,17 +49,24 @@ final class LifecycleChild implements Child {
 
     @Override
     public void onStop(StopReason reason) {
-        stop();
+        if (started) {
+            stop();
+        }
     }
 
     /** Waits even when interrupted, because the bean must not start on another node before it has stopped here. */
     private void stop() {
-        boolean running = bean.isRunning();
-        CompletableFuture<Void> stopped = new CompletableFuture<>();
-        bean.stop(
-                () -> stopped.complete(null)); // also when it is not running, because it may be about to connect again
-        if (running) {
-            stopped.join();
+        started = false;
+        try {
+            boolean running = bean.isRunning();
+            CompletableFuture<Void> stopped = new CompletableFuture<>();
+            // also when it is not running, because it may be about to connect again
+            bean.stop(() -> stopped.complete(null));
+            if (running) {
+                stopped.join();
+            }
+        } finally {
+            permit.gate().leave(this);
         }
     }
 }

@@ -21,12 +21,12 @@ import java.lang.annotation.Target;
  *
  * <p><b>A scheduled method</b> runs on one node each time it is due, and its runs never overlap. When its node leaves,
  * the current run finishes first. When its node dies, another node repeats the current run. If runs were due while no
- * node could run the method, one late run replaces all of them. An exception is logged, and the next run is at its
- * normal time. {@link ScheduledRun} tells the method which run it is.
+ * node could run the method, one late run replaces all of them. The {@code ErrorHandler} of the scheduler gets an
+ * exception, and the next run is at its normal time. {@link ScheduledRun} tells the method which run it is.
  *
  * <p><b>A lifecycle bean</b> is started on one node. When it moves, {@code start()} is called on the new node only
- * after {@code stop()} has finished on the old one. The supervisor starts and stops the bean; its phase and its
- * {@code isAutoStartup()} are ignored.
+ * after {@code stop()} has finished on the old one. On that node it starts and stops in Spring's order of
+ * phases and dependencies, but no earlier and no later than the supervisor. Its {@code isAutoStartup()} is ignored.
  *
  * <p><b>Quorum.</b> Without {@code distributed-supervisor.min-nodes}, each side of a split network runs the method and
  * starts the bean. With {@code min-nodes: majority} only the larger side does. A node that cannot reach the others
@@ -41,7 +41,7 @@ import java.lang.annotation.Target;
 public @interface OncePerCluster {
 
     /**
-     * The name of the child. Set it if the class or the method may be renamed.
+     * The name of the child. Set it if the class or the method may be renamed. It can have placeholders.
      *
      * @return by default the name of the bean; for a method, the name of the bean, a dot and the name of the method
      */

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import java.time.Duration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -9,8 +11,10 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** Configures the support for {@link OncePerCluster} in applications that have a supervisor. */
 @AutoConfiguration(
@@ -30,15 +34,24 @@ public class OncePerClusterAutoConfiguration {
         return new OncePerClusterBeans(beanFactory);
     }
 
+    @Bean(JobLifecycle.BEAN_NAME)
+    JobLifecycle oncePerClusterJobLifecycle(
+            OncePerClusterBeans beans, ConfigurableListableBeanFactory beanFactory, Environment environment) {
+        return new JobLifecycle(
+                beans,
+                beanFactory,
+                Binder.get(environment)
+                        .bind("distributed-supervisor.drain-timeout", Duration.class)
+                        .orElseGet(() -> DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT));
+    }
+
     /** Replaces the lifecycle processor of Spring Boot and uses the same settings. */
     @Bean(AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME)
     @ConditionalOnMissingBean(
             name = AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME,
             search = SearchStrategy.CURRENT)
-    LifecycleBeanProcessor lifecycleProcessor(OncePerClusterBeans beans, LifecycleProperties properties) {
-        LifecycleBeanProcessor processor = new LifecycleBeanProcessor(beans);
-        processor.setTimeoutPerShutdownPhase(
-                properties.getTimeoutPerShutdownPhase().toMillis());
-        return processor;
+    LifecycleBeanProcessor lifecycleProcessor(
+            OncePerClusterBeans beans, ConfigurableListableBeanFactory beanFactory, LifecycleProperties properties) {
+        return new LifecycleBeanProcessor(beans, beanFactory, properties.getTimeoutPerShutdownPhase());
     }
 }

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +26,15 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -50,19 +51,24 @@ public final class OncePerClusterBeans {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final Map<String, Found> byName = new TreeMap<>();
-    private final Set<String> lifecycles = new HashSet<>();
+    private final Map<String, LifecyclePermit> lifecycles = new TreeMap<>();
     private final Set<Method> methods = new HashSet<>();
-    private final List<ScheduledTask> scheduledTasks = new ArrayList<>();
+    private final Set<String> beansWithJobs = new HashSet<>();
+    private final Jobs jobs = new Jobs();
 
     /** @param origin describes the method or bean in error messages */
     private record Found(String origin, ChildFactory factory, Shutdown shutdown) {}
 
     OncePerClusterBeans(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
-        for (String bean : beanFactory.getBeanNamesForType(Object.class, true, false)) {
-            Class<?> type = classOf(bean);
-            if (type != null && !ScopedProxyUtils.isScopedTarget(bean)) {
-                findLifecycle(bean, type);
+        for (String defined : beanFactory.getBeanNamesForType(Object.class, true, false)) {
+            Class<?> type = classOf(defined);
+            // the type of a scoped proxy may not be known yet, so its target stands for it
+            if (type != null && !beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(defined))) {
+                String bean = ScopedProxyUtils.isScopedTarget(defined)
+                        ? ScopedProxyUtils.getOriginalBeanName(defined)
+                        : defined;
+                findLifecycle(bean, defined, type);
                 findMethods(bean, type);
             }
         }
@@ -78,7 +84,7 @@ public final class OncePerClusterBeans {
                         AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME, LifecycleBeanProcessor.class)) {
             throw new InvalidOncePerClusterException(
                     "The application has a bean 'lifecycleProcessor' of its own, which would start the beans with"
-                            + " @OncePerCluster on every node: " + lifecycles + ".",
+                            + " @OncePerCluster on every node: " + lifecycles.keySet() + ".",
                     "Remove that bean. spring.lifecycle.timeout-per-shutdown-phase sets how long a phase may take to stop.");
         }
     }
@@ -90,8 +96,8 @@ public final class OncePerClusterBeans {
                 : type == null ? null : ClassUtils.getUserClass(type);
     }
 
-    private void findLifecycle(String bean, Class<?> type) {
-        OncePerCluster annotation = beanFactory.findAnnotationOnBean(bean, OncePerCluster.class, false);
+    private void findLifecycle(String bean, String defined, Class<?> type) {
+        OncePerCluster annotation = beanFactory.findAnnotationOnBean(defined, OncePerCluster.class, false);
         if (annotation == null) {
             return;
         }
@@ -103,13 +109,14 @@ public final class OncePerClusterBeans {
                     "Let it implement SmartLifecycle, and a @Bean method return that type; or put the annotation on a"
                             + " @Scheduled method.");
         }
-        lifecycles.add(bean);
+        LifecyclePermit permit = new LifecyclePermit(bean);
+        lifecycles.put(bean, permit);
         add(
                 annotation,
                 bean,
                 new Found(
                         origin,
-                        arguments -> new LifecycleChild(beanFactory.getBean(bean, SmartLifecycle.class)),
+                        arguments -> new LifecycleChild(beanFactory.getBean(bean, SmartLifecycle.class), permit),
                         Shutdown.infinity()));
     }
 
@@ -127,24 +134,42 @@ public final class OncePerClusterBeans {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
         Set<Scheduled> scheduled =
                 AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
-        if (scheduled.isEmpty() || method.getParameterCount() > 0) {
+        boolean suspends = KotlinDetector.isSuspendingFunction(method); // its last parameter is its continuation
+        if (scheduled.isEmpty() || method.getParameterCount() > (suspends ? 1 : 0)) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but "
                             + (scheduled.isEmpty() ? "is not @Scheduled." : "takes parameters."),
                     "Put the annotation on a method that is @Scheduled and takes no parameters.");
+        }
+        if (suspends
+                && !ClassUtils.isPresent(
+                        "kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " is a suspending function, but Kotlin's coroutines are missing.",
+                    "Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-core.");
+        }
+        if (beanFactory.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME)
+                && method.getReturnType() == void.class
+                && (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class))) {
+            LOG.warn(
+                    "The runs of {} can overlap, because @Async is woven with AspectJ and the end of a run cannot be"
+                            + " seen. Remove @Async, or let the method return a CompletableFuture.",
+                    origin);
         }
         methods.add(method);
         List<Schedule> schedules = schedules(bean, method, scheduled, origin);
         if (!beanFactory.containsBean(ScheduledMethodProcessor.BEAN_NAME)) {
             LOG.warn("This node does not run {}, because scheduling is off; @EnableScheduling switches it on", origin);
         } else if (!schedules.isEmpty()) {
-            schedules.forEach(schedule -> scheduledTasks.add(schedule.scheduled()));
+            jobs.add(schedules);
+            beansWithJobs.add(bean);
             add(
                     annotation,
                     bean + "." + method.getName(),
                     new Found(
                             origin,
-                            arguments -> new ScheduledJob(schedules),
+                            arguments -> new ScheduledJob(schedules, jobs),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)));
         }
     }
@@ -156,7 +181,7 @@ public final class OncePerClusterBeans {
             return scheduled.stream()
                     .flatMap(each -> Schedule.of(each, placeholders, call).stream())
                     .toList();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw new InvalidOncePerClusterException(
                     "The schedule of " + origin + " is not valid: " + e.getMessage(),
                     "Correct its @Scheduled, or set the property that it uses.");
@@ -164,14 +189,16 @@ public final class OncePerClusterBeans {
     }
 
     private void add(OncePerCluster annotation, String defaultName, Found found) {
-        String name = annotation.value().isEmpty() ? defaultName : annotation.value();
+        String name;
         try {
-            ChildSpec.checkName(name);
+            String given = new EmbeddedValueResolver(beanFactory).resolveStringValue(annotation.value());
+            name = StringUtils.hasText(given) ? given : defaultName;
+            ChildSpec.of(TYPE).name(name); // checks it
         } catch (IllegalArgumentException e) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(found.origin()) + " cannot have its name in the cluster: " + e.getMessage()
                             + ".",
-                    "Name it: @OncePerCluster(\"...\").");
+                    "Name it, @OncePerCluster(\"...\"), or set the property that its name uses.");
         }
         Found earlier = byName.putIfAbsent(name, found);
         if (earlier != null) {
@@ -208,12 +235,17 @@ public final class OncePerClusterBeans {
         return specs;
     }
 
-    Set<String> lifecycles() {
+    /** Returns the permits of the lifecycle beans, by the names of the beans. */
+    Map<String, LifecyclePermit> lifecycles() {
         return lifecycles;
     }
 
-    List<ScheduledTask> scheduledTasks() {
-        return scheduledTasks;
+    Set<String> beansWithJobs() {
+        return beansWithJobs;
+    }
+
+    Jobs jobs() {
+        return jobs;
     }
 
     /**
@@ -229,7 +261,7 @@ public final class OncePerClusterBeans {
 
     /** Throws an exception for a lifecycle bean that was not found earlier for the same reason. */
     void requireKnown(String name, Lifecycle bean) {
-        if (!lifecycles.contains(name)
+        if (!lifecycles.containsKey(name)
                 && AnnotatedElementUtils.hasAnnotation(AopUtils.getTargetClass(bean), OncePerCluster.class)) {
             throw hidden("class of the bean '" + name + "'", bean);
         }

@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.boot.once;
 
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -18,17 +20,28 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.DigestUtils;
 import org.springframework.util.StringValueResolver;
 
 /** The schedule of one {@code @Scheduled} annotation, as Spring reads it. */
 final class Schedule {
 
+    /** Later times never come. The limit leaves room to calculate with them. */
+    private static final Instant END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z");
+
+    /** By how much the clock of the node that planned a run may have been ahead. */
+    private static final Duration SKEW = Duration.ofSeconds(5);
+
+    private static final int LONGEST_TEXT = 190;
+
     private final ScheduledTask scheduled;
     private final String text;
+    private final String scheduler;
 
-    private Schedule(ScheduledTask scheduled, String text) {
+    private Schedule(ScheduledTask scheduled, String text, String scheduler) {
         this.scheduled = scheduled;
         this.text = text;
+        this.scheduler = scheduler;
     }
 
     /**
@@ -48,13 +61,15 @@ final class Schedule {
                     String.valueOf(e.getMessage()).replace("Encountered invalid @Scheduled method 'run': ", ""), e);
         }
         return reader.getScheduledTasks().stream()
-                .map(task -> new Schedule(task, textOf(task.getTask(), annotation.zone())))
+                .map(task -> new Schedule(task, textOf(task.getTask(), annotation.zone()), annotation.scheduler()))
                 .findFirst();
     }
 
     private static String textOf(Task task, String zone) {
         if (task instanceof CronTask cron) {
-            return (cron.getExpression() + " " + zone).trim();
+            String text = (cron.getExpression() + " " + zone).trim();
+            boolean fits = text.length() <= LONGEST_TEXT && text.chars().allMatch(each -> each >= ' ' && each <= '~');
+            return fits ? text : "cron " + DigestUtils.md5DigestAsHex(text.getBytes(StandardCharsets.UTF_8));
         }
         if (!(task instanceof IntervalTask interval)) {
             return "once";
@@ -65,9 +80,31 @@ final class Schedule {
         return (task instanceof FixedRateTask ? "fixedRate " : "fixedDelay ") + interval.getIntervalDuration();
     }
 
-    /** Returns a text that is the same for equal schedules. It does not depend on their order on the method. */
+    /**
+     * Returns a text that is the same for equal schedules, and can be the name of a reminder. It does not depend on their
+     * order on the method. It leaves out the initial delay, and a zone that comes from a property or from the node.
+     */
     String text() {
         return text;
+    }
+
+    /** Returns the qualifier of the scheduler; empty for the default one. */
+    String scheduler() {
+        return scheduler;
+    }
+
+    Duration initialDelay() {
+        return scheduled.getTask() instanceof DelayedTask delayed ? delayed.getInitialDelayDuration() : Duration.ZERO;
+    }
+
+    /** Whether a planned time is still to come, and is not the next time of this cron expression in its zone. */
+    boolean contradicts(Instant planned, Instant now) {
+        if (!(scheduled.getTask() instanceof CronTask) || !planned.isAfter(now.plusSeconds(1))) {
+            return false;
+        }
+        Instant latest = next(PastRun.none(now.plus(SKEW)));
+        return latest != null
+                && (planned.isAfter(latest) || !planned.equals(next(PastRun.none(planned.minusMillis(1)))));
     }
 
     ScheduledTask scheduled() {
@@ -94,22 +131,30 @@ final class Schedule {
             return cron.getTrigger().nextExecution(context);
         }
         if (last.scheduledFor() == null) {
-            return last.ended().plus(((DelayedTask) task).getInitialDelayDuration());
+            return after(last.ended(), initialDelay());
         }
         if (task instanceof FixedRateTask rate) {
             return atFixedRate(last.scheduledFor(), last, rate.getIntervalDuration());
         }
-        return task instanceof FixedDelayTask delay ? last.ended().plus(delay.getIntervalDuration()) : null;
+        return task instanceof FixedDelayTask delay ? after(last.ended(), delay.getIntervalDuration()) : null;
+    }
+
+    /** Rounds up to whole milliseconds, in which the cluster keeps times, so that no two runs have the same time. */
+    private static @Nullable Instant after(Instant time, Duration delay) {
+        if (delay.compareTo(Duration.ofSeconds(END_OF_TIME.getEpochSecond() - time.getEpochSecond())) > 0) {
+            return null;
+        }
+        return time.plus(delay).plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /**
      * Skips the times that passed before the run began. If more than one time passed during the run, only the last one
      * is due.
      */
-    private static Instant atFixedRate(Instant scheduledFor, PastRun last, Duration period) {
+    private static @Nullable Instant atFixedRate(Instant scheduledFor, PastRun last, Duration period) {
         long before = Duration.between(scheduledFor, last.begun()).dividedBy(period);
         long passed = Duration.between(scheduledFor, last.ended()).dividedBy(period);
-        return scheduledFor.plus(period.multipliedBy(Math.max(before + 1, passed)));
+        return after(scheduledFor, period.multipliedBy(Math.max(before + 1, passed)));
     }
 
     /** Lets Spring read the annotation of a method, without scheduling the method. */

@@ -3,14 +3,15 @@ package io.github.distributedsupervisor.boot.once;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -20,7 +21,7 @@ import org.springframework.core.NestedExceptionUtils;
  * exception of the method is logged, and the next run is at its normal time.
  */
 @SupervisedChild(answers = RuntimeException.class)
-final class ScheduledJob implements Child {
+final class ScheduledJob implements Child, Stateful<String> {
 
     /**
      * The due time for a schedule without further runs. Its reminder is kept, so that {@link #begin} does not plan it
@@ -31,9 +32,24 @@ final class ScheduledJob implements Child {
     /** The schedules, by the names of their reminders. */
     private final Map<String, Schedule> schedules = new LinkedHashMap<>();
 
+    private final Runner runner;
+    private final FirstRuns firstRuns = new FirstRuns();
     private @Nullable ChildContext context;
 
+    /** Calls the method for a run. */
+    interface Runner {
+
+        /** @throws RunPutOffException when no run may begin on this node now */
+        void run(ScheduledRun run, Schedule schedule);
+    }
+
+    /** Calls the method directly, whenever it is due. */
     ScheduledJob(List<Schedule> schedules) {
+        this(schedules, (run, schedule) -> run.call(schedule::run));
+    }
+
+    ScheduledJob(List<Schedule> schedules, Runner runner) {
+        this.runner = runner;
         for (Schedule schedule : schedules) {
             String name = schedule.text();
             for (int i = 2; this.schedules.containsKey(name); i++) {
@@ -51,33 +67,59 @@ final class ScheduledJob implements Child {
 
     /** Removes the reminders of schedules that no longer exist. Plans new and changed schedules, beginning now. */
     private void begin() {
-        Set<String> planned = context().reminders().keySet();
-        planned.stream().filter(name -> !schedules.containsKey(name)).forEach(context()::cancelReminder);
+        Map<String, Instant> planned = context().reminders();
+        planned.keySet().stream().filter(name -> !schedules.containsKey(name)).forEach(context()::cancelReminder);
+        firstRuns.retain(schedules.keySet());
         schedules.forEach((name, schedule) -> {
-            if (!planned.contains(name)) {
-                plan(name, schedule, PastRun.none(context().now()));
+            Instant due = planned.get(name);
+            Instant now = context().now();
+            if (due == null
+                    || schedule.contradicts(due, now)
+                    || firstRuns.isOutdated(name, due, schedule.initialDelay())) {
+                Instant first = nextOf(schedule, PastRun.none(now));
+                context().remind(name, first);
+                if (firstRuns.planned(name, first, schedule.initialDelay())) {
+                    context().checkpoint();
+                }
             }
         });
     }
 
-    private void plan(String name, Schedule schedule, PastRun last) {
-        context().remind(name, Objects.requireNonNullElse(schedule.next(last), NEVER));
+    private static Instant nextOf(Schedule schedule, PastRun last) {
+        return Objects.requireNonNullElse(schedule.next(last), NEVER);
     }
 
     @Override
-    public void onSchedule(Due due) throws InterruptedException {
+    public String captureState() {
+        return firstRuns.toText();
+    }
+
+    @Override
+    public void restoreState(String state) {
+        firstRuns.read(state);
+    }
+
+    @Override
+    public void onSchedule(Due due) throws Exception {
         Schedule schedule = schedules.get(due.name());
         if (schedule == null) {
             return; // the schedule was changed or removed
         }
         long begun = System.nanoTime();
+        boolean putOff = false;
         try {
-            new ScheduledRun(context().name(), due.scheduledFor(), context().incarnation()).call(schedule::run);
+            runner.run(
+                    new ScheduledRun(
+                            context().name(), due.scheduledFor(), context().incarnation()),
+                    schedule);
+        } catch (RunPutOffException e) {
+            putOff = true;
         } catch (RuntimeException e) {
             if (Thread.interrupted() || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
                 throw new InterruptedException(e.getMessage());
             }
-            throw e;
+            // the report of the run names the method's own exception
+            throw e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;
         } catch (Error e) {
             if (e instanceof VirtualMachineError && !(e instanceof StackOverflowError)) {
                 throw e;
@@ -85,7 +127,8 @@ final class ScheduledJob implements Child {
             throw new IllegalStateException(e); // as an answer, which does not crash the child
         } finally {
             Instant ended = due.firedAt().plusNanos(System.nanoTime() - begun);
-            plan(due.name(), schedule, new PastRun(due.scheduledFor(), due.firedAt(), ended));
+            PastRun last = new PastRun(due.scheduledFor(), due.firedAt(), ended);
+            context().remind(due.name(), putOff ? Due.PUT_OFF : nextOf(schedule, last));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
@@ -50,7 +51,9 @@ final class ScheduledMethod implements Runnable {
     private void call(Object bean) {
         Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(callable);
-        Object result = ReflectionUtils.invokeMethod(callable, bean);
+        Object result = KotlinDetector.isSuspendingFunction(callable)
+                ? SuspendingFunctions.call(callable, bean)
+                : AsyncJobInterceptor.callAndWait(method, () -> ReflectionUtils.invokeMethod(callable, bean));
         if (result instanceof CompletionStage<?> stage) {
             await(stage);
         } else if (result != null) {

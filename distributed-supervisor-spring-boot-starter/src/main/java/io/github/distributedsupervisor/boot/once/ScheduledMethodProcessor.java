@@ -11,6 +11,8 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -26,6 +28,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     static final String BEAN_NAME = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 
     private @Nullable BeanFactory beanFactory;
+    private @Nullable ApplicationContext context;
 
     @Override
     public void setBeanFactory(BeanFactory newBeanFactory) {
@@ -34,9 +37,24 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     }
 
     @Override
+    public void setApplicationContext(ApplicationContext newContext) {
+        super.setApplicationContext(newContext);
+        context = newContext;
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        super.onApplicationEvent(event);
+        if (event.getApplicationContext() == context) {
+            event.getApplicationContext().getBean(JobLifecycle.class).handle(event);
+        }
+    }
+
+    @Override
     protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
         if (AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
             beans().requireKnown(method, bean);
+            AsyncJobInterceptor.addTo(bean);
         } else {
             super.processScheduled(scheduled, method, bean);
         }
@@ -49,7 +67,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
     @Override
     public Set<ScheduledTask> getScheduledTasks() {
         Set<ScheduledTask> tasks = new LinkedHashSet<>(super.getScheduledTasks());
-        tasks.addAll(beans().scheduledTasks());
+        tasks.addAll(beans().jobs().scheduledTasks());
         return tasks;
     }
 

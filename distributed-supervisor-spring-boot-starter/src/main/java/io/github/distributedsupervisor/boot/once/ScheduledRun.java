@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ScheduledRun(String name, Instant scheduledFor, long incarnation) {
 
-    private static final ThreadLocal<@Nullable ScheduledRun> CURRENT = new ThreadLocal<>();
+    static final ThreadLocal<@Nullable ScheduledRun> CURRENT = new ThreadLocal<>();
 
     /**
-     * Returns the run of the current thread. Call this before the method passes its work to other threads.
+     * Returns the run of the current thread. It is also known to a method with {@code @Async} and in the
+     * coroutine of a {@code suspend fun}. Call this before the method itself passes work to other threads.
      *
      * @return empty when the supervisor has not called the method, for example in a test
      */

@@ -17,8 +17,10 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /** Shows where {@code @OncePerCluster} is allowed, and which names the children get. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -102,6 +104,20 @@ class OncePerClusterBeansTest {
                             .isEqualTo(Map.of());
                     assertThat(output).contains("the method send of the bean 'jobs'", "@EnableScheduling");
                 });
+    }
+
+    @Test
+    void saysThatWovenAsyncRunsCanOverlap(CapturedOutput output) {
+        runner.withBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME, Object.class)
+                .withBean("jobs", AsyncJobs.class)
+                .run(context -> assertThat(output).contains("the method send of the bean 'jobs' can overlap"));
+    }
+
+    @Async
+    static class AsyncJobs {
+        @Scheduled(fixedDelay = 1)
+        @OncePerCluster
+        void send() {}
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -99,6 +99,23 @@ class ScheduledJobTest {
     }
 
     @Test
+    void runThatIsPutOffKeepsItsTimeAndLetsTheJobMove() {
+        method = () -> {
+            throw new RunPutOffException();
+        };
+        job.advance(Duration.ofMinutes(10));
+        job.advance(Duration.ofSeconds(1));
+        job.move();
+
+        method = () -> {};
+        runs.clear();
+        job.advance(Duration.ofSeconds(1));
+        job.advance(Duration.ofHours(1));
+
+        assertThat(runs).containsExactly(ONE, ONE.plusSeconds(3600));
+    }
+
+    @Test
     void equalSchedulesRunEachByItself() {
         ChildProbe<ScheduledJob> twice =
                 ChildProbe.of(ScheduledJob.class, arguments -> new ScheduledJob(List.of(hourly(), hourly())));

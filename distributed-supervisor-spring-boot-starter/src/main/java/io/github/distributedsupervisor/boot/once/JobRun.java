@@ -1,0 +1,99 @@
+package io.github.distributedsupervisor.boot.once;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** One run of a scheduled method. It is created on the thread of its child, which waits wherever the work is done. */
+final class JobRun {
+
+    private static final ThreadLocal<@Nullable JobRun> CURRENT = new ThreadLocal<>();
+
+    private final ScheduledRun due;
+    private final BooleanSupplier mayBegin;
+    private final Thread owner = Thread.currentThread();
+    private volatile @Nullable Throwable failure;
+    private volatile boolean reported;
+    private volatile boolean interrupted;
+
+    JobRun(ScheduledRun due, BooleanSupplier mayBegin) {
+        this.due = due;
+        this.mayBegin = mayBegin;
+    }
+
+    /** Returns the run for which this thread works. */
+    static @Nullable JobRun current() {
+        return CURRENT.get();
+    }
+
+    String name() {
+        return due.name();
+    }
+
+    /** Calls the method. Its exception goes to the scheduler's handler and is then thrown, as the result of the run. */
+    void execute(JobScheduler scheduler, Runnable method) {
+        here(() -> scheduler.execute(this, () -> callAndKeepFailure(method)));
+        Throwable thrown = failure;
+        if (thrown != null) {
+            if (interrupted) {
+                owner.interrupt(); // the method may have cleared the flag and thrown any exception
+            }
+            ReflectionUtils.rethrowRuntimeException(thrown);
+        }
+    }
+
+    private void callAndKeepFailure(Runnable method) {
+        try {
+            method.run();
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            boolean repeated = interrupted
+                    || e instanceof RunPutOffException
+                    || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException;
+            if (!reported && !repeated) {
+                throw e;
+            }
+        }
+    }
+
+    /** Keeps the exception of the method from the scheduler's handler, because another handler has got it. */
+    void failureIsReported() {
+        reported = true;
+    }
+
+    void interrupt() {
+        interrupted = true;
+        owner.interrupt();
+    }
+
+    /**
+     * Gives work to an executor and waits until it has ended.
+     *
+     * @throws RunPutOffException when the work has not begun and may not begin any more
+     */
+    void elsewhere(Consumer<Runnable> executor, Runnable work) {
+        try {
+            if (!new Handover(() -> here(work)).await(executor, mayBegin)) {
+                throw new RunPutOffException();
+            }
+        } catch (RejectedExecutionException e) {
+            throw mayBegin.getAsBoolean() ? e : new RunPutOffException();
+        }
+    }
+
+    private void here(Runnable work) {
+        if (CURRENT.get() == this) {
+            work.run(); // the executor uses the thread of its caller
+            return;
+        }
+        CURRENT.set(this);
+        try {
+            due.call(work);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+}

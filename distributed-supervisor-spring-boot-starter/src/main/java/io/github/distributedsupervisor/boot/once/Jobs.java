@@ -1,0 +1,70 @@
+package io.github.distributedsupervisor.boot.once;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
+
+/** Runs the scheduled methods of this node for their children, as long as {@link JobLifecycle} permits it. */
+final class Jobs implements ScheduledJob.Runner {
+
+    private final Gate<JobRun> gate = new Gate<>();
+    private final List<Schedule> schedules = new ArrayList<>();
+    private final Map<Schedule, JobScheduler> schedulers = new ConcurrentHashMap<>();
+
+    void add(List<Schedule> more) {
+        schedules.addAll(more);
+    }
+
+    List<ScheduledTask> scheduledTasks() {
+        return schedules.stream().map(Schedule::scheduled).toList();
+    }
+
+    /** @param configured the scheduler to which Spring gives its scheduled methods */
+    void use(@Nullable TaskScheduler configured, BeanFactory beanFactory) {
+        schedules.forEach(each -> schedulers.put(each, JobScheduler.of(configured, each.scheduler(), beanFactory)));
+    }
+
+    @Override
+    public void run(ScheduledRun due, Schedule schedule) {
+        JobRun run = new JobRun(due, gate::isOpen);
+        if (!gate.enter(run)) {
+            throw new RunPutOffException();
+        }
+        try {
+            run.execute(Objects.requireNonNull(schedulers.get(schedule)), schedule::run);
+        } finally {
+            gate.leave(run);
+        }
+    }
+
+    void open() {
+        gate.open();
+    }
+
+    /** Lets no further run begin. */
+    void close() {
+        gate.close();
+    }
+
+    /** Returns whether all runs have ended in time. */
+    boolean awaitRuns(Duration timeout) {
+        return gate.awaitEmpty(timeout);
+    }
+
+    /** Returns the names of the jobs that were interrupted. */
+    List<String> interruptRuns() {
+        List<String> names = new ArrayList<>();
+        gate.forEachInside(run -> {
+            run.interrupt();
+            names.add(run.name());
+        });
+        return names;
+    }
+}
