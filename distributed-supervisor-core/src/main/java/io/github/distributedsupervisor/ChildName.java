@@ -17,6 +17,15 @@ final class ChildName {
         return name;
     }
 
+    /** Checks the name for a new child. Children that were given other names earlier can still be called and ended. */
+    static String checkNew(String name) {
+        if (check(name).equals(".") || name.equals("..")) {
+            throw new IllegalArgumentException("invalid child name '" + name
+                    + "': it cannot be a part of a URL, so operators could not reach the child; choose another name");
+        }
+        return name;
+    }
+
     /** The beginning of an invalid text, escaped for an error message. */
     static String excerpt(String text) {
         return text.codePoints()

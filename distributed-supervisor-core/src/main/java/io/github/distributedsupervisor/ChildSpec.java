@@ -114,11 +114,12 @@ public final class ChildSpec {
     /**
      * Sets the name.
      *
-     * @param newName unique in one supervisor, with the characters that {@link #checkName} allows
+     * @param newName unique in one supervisor, with the characters that {@link #checkName} allows; not {@code .}
+     *     or {@code ..}
      * @return a changed copy
      */
     public ChildSpec name(String newName) {
-        return with(copy -> copy.name = checkName(newName));
+        return with(copy -> copy.name = ChildName.checkNew(newName));
     }
 
     /**

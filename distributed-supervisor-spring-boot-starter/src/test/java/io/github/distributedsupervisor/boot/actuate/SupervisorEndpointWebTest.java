@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -99,6 +101,32 @@ class SupervisorEndpointWebTest {
     @EnableAutoConfiguration
     @Import(Porter.class)
     static class Application {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"...", ".a", "a.", "a..b", "a.json", "nodes", "history", "explain", "a:b", "@", "-"})
+    void eachNameCanBeReached(String name) {
+        supervisor.startChild(ChildSpec.of("porter").name(name));
+        try {
+            for (String path : List.of("/" + name, "/history/" + name, "/explain/" + name)) {
+                assertThat(ask(unrestricted, "GET", path, "").body()).contains('"' + name + '"');
+            }
+            assertThat(ask(unrestricted, "DELETE", "/" + name, "").statusCode()).isEqualTo(200);
+        } finally {
+            supervisor.terminateChild(name);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".", ".."})
+    void nameThatNoPathCanHaveIsRefused(String name) {
+        try {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> supervisor.getOrStart(name, ChildSpec.of("porter")))
+                    .withMessageContaining("URL");
+        } finally {
+            supervisor.terminateChild(name); // a child that has this name already can still be ended
+        }
+    }
 
     private static HttpResponse<String> ask(
             ConfigurableApplicationContext node, String method, String path, String body) {
