@@ -61,6 +61,9 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     public static final int DEFAULT_HISTORY_SIZE = 50_000;
 
     private static final Duration SHORTEST_LEASE = Duration.ofMillis(300);
+    private static final Duration NEVER = Duration.ofDays(36_500);
+    /** The empty history reserves at least four bytes for each event. It may take a quarter of the heap. */
+    private static final int HEAP_BYTES_FOR_EVENT = 16;
 
     private Duration callTimeout = DEFAULT_CALL_TIMEOUT;
     private Duration startTimeout = DEFAULT_START_TIMEOUT;
@@ -170,11 +173,14 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
      * compares them when a node joins or leaves. While the nodes stay the same, at most every 15th comparison reads all
      * records. The others read only the changed ones.
      *
-     * @param interval positive
+     * @param interval at least a millisecond
      * @return this
      */
     public B sweepInterval(Duration interval) {
-        sweepInterval = Settings.positive("sweepInterval", interval);
+        if (Settings.positive("sweepInterval", interval).toMillis() == 0) {
+            throw new IllegalArgumentException("sweepInterval must be at least a millisecond, but is " + interval);
+        }
+        sweepInterval = interval;
         return self();
     }
 
@@ -189,7 +195,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
         if (newStableAfter.isNegative()) {
             throw new IllegalArgumentException("stableAfter must not be negative, but is " + newStableAfter);
         }
-        stableAfter = newStableAfter;
+        stableAfter = calculable(newStableAfter);
         maxConcurrentMoves = Settings.positive("maxConcurrentMoves", newMaxConcurrentMoves);
         return self();
     }
@@ -206,8 +212,13 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
         if (residency.isNegative()) {
             throw new IllegalArgumentException("minResidency must not be negative, but is " + residency);
         }
-        minResidency = residency;
+        minResidency = calculable(residency);
         return self();
+    }
+
+    /** Shortens a time that means "never", so that it can be added to other times. */
+    private static Duration calculable(Duration time) {
+        return time.compareTo(NEVER) > 0 ? NEVER : time;
     }
 
     /**
@@ -243,12 +254,17 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
      * 150 bytes, at most 1,500, and there is one backup of it. The setting of the first node applies until all nodes
      * have stopped.
      *
-     * @param events for all children together; 0 to record nothing
+     * @param events for all children together; 0 to record nothing; at most one for each 16 bytes of the heap
      * @return this
      */
     public B historySize(int events) {
         if (events < 0) {
             throw new IllegalArgumentException("historySize must not be negative, but is " + events);
+        }
+        long most = Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_EVENT;
+        if (events > most) {
+            throw new IllegalArgumentException("historySize must be at most " + most
+                    + " with this heap, because room for" + " all events is reserved at once, but is " + events);
         }
         historySize = events;
         return self();

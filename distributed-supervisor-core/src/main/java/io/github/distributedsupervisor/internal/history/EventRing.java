@@ -31,6 +31,9 @@ final class EventRing {
 
     private final Ringbuffer<Object> ring;
     private final int mostWaiting;
+    /** Hazelcast refuses to read more events at once than the ring holds. */
+    private final int batchSize;
+
     private final Executor writer;
     private final Executor reader;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
@@ -44,6 +47,7 @@ final class EventRing {
     EventRing(Ringbuffer<Object> ring, int mostWaiting, Executor writer, Executor reader) {
         this.ring = ring;
         this.mostWaiting = mostWaiting;
+        this.batchSize = (int) Math.min(BATCH, ring.capacity());
         this.writer = writer;
         this.reader = reader;
     }
@@ -57,7 +61,7 @@ final class EventRing {
 
     private synchronized List<byte[]> take() {
         List<byte[]> batch = new ArrayList<>();
-        while (!writing && batch.size() < BATCH && !waiting.isEmpty()) {
+        while (!writing && batch.size() < batchSize && !waiting.isEmpty()) {
             batch.add(waiting.remove());
         }
         writing |= !batch.isEmpty();
@@ -108,11 +112,11 @@ final class EventRing {
     }
 
     private CompletableFuture<List<HistoryEvent>> read(long from, List<HistoryEvent> events) {
-        return answerOf(() -> ring.readManyAsync(from, 0, BATCH, null))
+        return answerOf(() -> ring.readManyAsync(from, 0, batchSize, null))
                 .thenComposeAsync(
                         batch -> {
                             decode(batch, events);
-                            return batch.readCount() < BATCH
+                            return batch.readCount() < BATCH // a smaller ring is read at once
                                     ? CompletableFuture.completedFuture(events)
                                     : read(batch.getNextSequenceToReadFrom(), events);
                         },

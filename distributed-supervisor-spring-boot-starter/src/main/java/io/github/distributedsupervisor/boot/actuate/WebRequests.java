@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.ClassUtils;
@@ -27,7 +28,9 @@ final class WebRequests {
     /** @param hosts host names of the application; empty to allow all */
     WebRequests(List<String> hosts) {
         this.hosts = hosts.stream()
+                .flatMap(entry -> Stream.of(entry.split(",", -1)))
                 .map(host -> host.strip().toLowerCase(Locale.ROOT))
+                .filter(host -> !host.isEmpty())
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -36,7 +37,7 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
         if (AotDetector.useGeneratedArtifacts()) {
             return; // the supervisors that were configured when the application was built are registered already
         }
-        SupervisorProperties first = Binder.get(environment).bindOrCreate(PREFIX, SupervisorProperties.class);
+        SupervisorProperties first = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
         for (String name : first.supervisors().keySet()) {
             if (name.equals(first.name()) || registry.containsBeanDefinition(name)) {
                 throw new InvalidSupervisorSetupException(
@@ -63,7 +64,10 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
      */
     static List<DeclaredChild> childrenOf(String name, Environment environment) {
         return Binder.get(environment)
-                .bind(FURTHER + "." + name + ".children", Bindable.listOf(DeclaredChild.class))
+                .bind(
+                        FURTHER + "." + name + ".children",
+                        Bindable.listOf(DeclaredChild.class),
+                        new EmptyValues(BindHandler.DEFAULT, PropertyNames.ROOT, environment))
                 .orElse(List.of());
     }
 
@@ -79,6 +83,9 @@ final class FurtherSupervisors implements BeanDefinitionRegistryPostProcessor {
             }
         }
         return new Binder(sources, new PropertySourcesPlaceholdersResolver(environment))
-                .bindOrCreate(ConfigurationPropertyName.EMPTY.toString(), SupervisorProperties.class);
+                .bindOrCreate(
+                        ConfigurationPropertyName.EMPTY,
+                        Bindable.of(SupervisorProperties.class),
+                        new EmptyValues(BindHandler.DEFAULT, ConfigurationPropertyName.EMPTY, environment));
     }
 }

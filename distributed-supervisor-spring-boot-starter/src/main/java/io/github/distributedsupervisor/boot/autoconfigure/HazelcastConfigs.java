@@ -6,8 +6,9 @@ import com.hazelcast.config.NetworkConfig;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -15,6 +16,8 @@ import org.springframework.util.StringUtils;
 final class HazelcastConfigs {
 
     static final String SHUTDOWN_HOOK = "hazelcast.shutdownhook.enabled";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(HazelcastConfigs.class);
 
     private static final int PORTS = 10;
 
@@ -31,25 +34,27 @@ final class HazelcastConfigs {
         Config config = new Config();
         config.setClusterName(clusterName(cluster, applicationName));
         NetworkConfig network = config.getNetworkConfig();
-        network.setPort(cluster.port()).setPortAutoIncrement(true).setPortCount(PORTS);
+        network.setPort(cluster.port()).setPortAutoIncrement(true).setPortCount(portsFrom(cluster));
         JoinConfig join = network.getJoin();
         // auto-detection falls back to multicast, even when multicast is disabled
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         String serviceDns = cluster.kubernetes().serviceDns();
         if (StringUtils.hasText(serviceDns)) {
-            join.getKubernetesConfig().setEnabled(true).setProperty("service-dns", serviceDns);
+            join.getKubernetesConfig()
+                    .setEnabled(true)
+                    .setProperty("service-dns", serviceDns)
+                    .setProperty("service-port", Integer.toString(cluster.port()));
             if (StringUtils.hasText(cluster.networkInterface())) {
                 network.getInterfaces().setEnabled(true).addInterface(cluster.networkInterface());
             }
         } else {
             refuseUnreachableMembers(cluster);
             join.getTcpIpConfig().setEnabled(true).setMembers(cluster.members());
-            setIfUnset(config, "hazelcast.tcp.join.port.try.count", Integer.toString(portsToTry(cluster.members())));
+            setIfUnset(config, "hazelcast.tcp.join.port.try.count", Integer.toString(portsToTry(cluster)));
             network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
         }
-        long seconds = Math.max(1, cluster.heartbeatTimeout().toSeconds());
-        setIfUnset(config, "hazelcast.max.no.heartbeat.seconds", Long.toString(seconds));
+        setIfUnset(config, "hazelcast.max.no.heartbeat.seconds", Long.toString(heartbeatSeconds(cluster)));
         fixBehaviour(config);
         complete(config, classLoader);
         RecommendedHazelcastSettings.restrictJavaSerialization(config);
@@ -80,8 +85,22 @@ final class HazelcastConfigs {
      * other machines, each additional port would delay the end of a split, because the search for the other side waits
      * five seconds for each port without a member.
      */
-    private static int portsToTry(List<String> members) {
-        return members.stream().allMatch(HazelcastConfigs::isLoopback) ? PORTS : 1;
+    private static int portsToTry(Cluster cluster) {
+        return cluster.members().stream().allMatch(HazelcastConfigs::isLoopback) ? portsFrom(cluster) : 1;
+    }
+
+    private static int portsFrom(Cluster cluster) {
+        return Math.min(PORTS, Cluster.LAST_PORT - cluster.port() + 1);
+    }
+
+    private static long heartbeatSeconds(Cluster cluster) {
+        long seconds = cluster.heartbeatTimeout().toSeconds();
+        if (seconds < 2) {
+            LOGGER.warn(
+                    "distributed-supervisor.cluster.heartbeat-timeout counts as 1 s, the time between two heartbeats, so"
+                            + " healthy nodes can be taken for dead. Set at least 2s; the default is 15s.");
+        }
+        return Math.min(Math.max(1, seconds), Integer.MAX_VALUE); // Hazelcast calculates with its milliseconds
     }
 
     private static String networkInterface(Cluster cluster) {

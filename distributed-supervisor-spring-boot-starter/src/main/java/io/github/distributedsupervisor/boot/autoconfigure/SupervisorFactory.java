@@ -59,6 +59,8 @@ class SupervisorFactory {
 
     DistributedSupervisor createFirst() {
         UnknownProperties.warn(environment);
+        IgnoredProperties.warn(environment, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
+        ImplausibleValues.warn(environment);
         DistributedSupervisor supervisor = create(first.name(), first);
         HazelcastMember.tellIfAlone(beanFactory.getBean(HazelcastInstance.class));
         return supervisor;

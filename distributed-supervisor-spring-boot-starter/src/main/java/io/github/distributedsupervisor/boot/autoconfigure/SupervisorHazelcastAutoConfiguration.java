@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -21,6 +22,7 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastConnectionDetai
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
 
 /**
  * Configures the Hazelcast member for the supervisor. Creates a configuration when the application has none, and
@@ -32,7 +34,15 @@ import org.springframework.context.annotation.Conditional;
 @EnableConfigurationProperties(SupervisorProperties.class)
 class SupervisorHazelcastAutoConfiguration {
 
+    /** The bean that exists when the application has no Hazelcast configuration of its own. */
+    static final String OWN_CONFIG = "supervisorHazelcastConfig";
+
     @Bean
+    static ConfigurationPropertiesBindHandlerAdvisor supervisorEmptyValues(Environment environment) {
+        return handler -> new EmptyValues(handler, PropertyNames.ROOT, environment);
+    }
+
+    @Bean(OWN_CONFIG)
     @Conditional(NothingConfigured.class)
     Config supervisorHazelcastConfig(
             SupervisorProperties properties,

@@ -11,8 +11,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
+import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -45,7 +49,7 @@ import org.springframework.util.unit.DataSize;
  *     virtual threads.
  * @param backupCount Number of backups of each record that other members keep, from 0 to 6. Use the same value on all nodes.
  * @param historySize Number of events, such as starts, crashes and moves of children, that the cluster remembers for
- *     operators. 0 records nothing.
+ *     operators. 0 records nothing. At most one for each 16 bytes of the heap.
  * @param restart Limits and delays for restarts of children.
  * @param nodes Names or addresses of the nodes that accept children, by default all nodes. The other nodes can only
  *     send messages to children. Use the same value on all nodes.
@@ -96,6 +100,15 @@ record SupervisorProperties(
         messagePackages = List.copyOf(messagePackages);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
+    }
+
+    /** Binds the properties as for their bean, and lets a handler see each of them. */
+    static SupervisorProperties bind(Environment environment, BindHandler handler) {
+        return Binder.get(environment)
+                .bindOrCreate(
+                        PropertyNames.ROOT,
+                        Bindable.of(SupervisorProperties.class),
+                        new EmptyValues(handler, PropertyNames.ROOT, environment));
     }
 
     /**
@@ -254,7 +267,7 @@ record SupervisorProperties(
      * @param name Name of the child.
      * @param type Type of the child: the value of its @SupervisedChild annotation.
      * @param args Arguments for the constructor of the child, in their order, each converted to the type of its
-     *     parameter.
+     *     parameter. In YAML, quote texts such as "007" or "NO"; otherwise they arrive as 7 and false.
      * @param restart Restart policy of the child: 'permanent' (always), 'transient' (only after a crash) or 'temporary'
      *     (never).
      * @param shutdownTimeout Time that the child gets to stop before it is interrupted.
@@ -282,12 +295,13 @@ record SupervisorProperties(
      *
      * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
      *     spring.application.name and the name of the user that runs the process.
-     * @param port First port to try. If it is in use, the next nine ports are tried.
+     * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
+     *     the other pods are asked on this port.
      * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
      *     next nine ports are tried as well. By default, only members on this machine are found.
      * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*. The default is 127.0.0.1, which only
      *     this machine can reach, or any address if a Kubernetes service is given.
-     * @param heartbeatTimeout Time without heartbeats after which a member is considered dead. It matters only for
+     * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
      * @param kubernetes Discovery of other members in Kubernetes.
      */
@@ -299,7 +313,7 @@ record SupervisorProperties(
             @DefaultValue("15s") Duration heartbeatTimeout,
             @DefaultValue Kubernetes kubernetes) {
 
-        private static final int LAST_PORT = 65_535;
+        static final int LAST_PORT = 65_535;
 
         Cluster {
             members = List.copyOf(members);

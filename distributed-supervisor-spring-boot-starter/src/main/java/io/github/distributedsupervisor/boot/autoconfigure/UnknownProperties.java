@@ -1,9 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,43 +10,75 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Finds properties below {@code distributed-supervisor} that have no effect, because no property has that name. */
+/** Finds properties and environment variables for the supervisor that have no effect, because their name is wrong. */
 final class UnknownProperties {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(UnknownProperties.class);
-    private static final String PREFIX = "distributed-supervisor";
 
     private UnknownProperties() {}
 
     static void warn(Environment environment) {
         for (ConfigurationProperty property : find(environment)) {
-            LOGGER.warn(
-                    "The property '{}' has no effect, because it does not exist{}.{}",
-                    property.getName(),
-                    property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")",
-                    meant(property.getName())
-                            .map(name -> " Did you mean '" + name + "'?")
-                            .orElse(""));
+            if (!EmptyValues.isEmpty(property, environment)) {
+                LOGGER.warn(
+                        "The property '{}' has no effect, because it does not exist{}.{}",
+                        property.getName(),
+                        property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")",
+                        question(meant(property.getName())));
+            }
         }
+        if (environment instanceof ConfigurableEnvironment configurable) {
+            warnOfPrefixes(configurable);
+            EnvironmentVariables.of(configurable)
+                    .forEach(variables -> variables.withoutEffect().forEach(UnknownProperties::warnOfVariable));
+        }
+    }
+
+    private static void warnOfVariable(String variable) {
+        LOGGER.warn(
+                "The environment variable '{}' has no effect, because no property has this name, or another variable"
+                        + " sets the same one.{}",
+                variable,
+                question(PropertyNames.split(variable).flatMap(name -> PropertyNames.nearest(name.words()))));
+    }
+
+    private static void warnOfPrefixes(ConfigurableEnvironment environment) {
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource names
+                    && !EnvironmentVariables.isOfVariables(source)) {
+                names.stream()
+                        .filter(name -> !PropertyNames.ROOT.isAncestorOf(name))
+                        .forEach(name -> PropertyNames.split(name.toString())
+                                .ifPresent(near -> LOGGER.warn(
+                                        "The property '{}' has no effect, because it does not begin with '{}.'.{}",
+                                        name,
+                                        PropertyNames.PREFIX,
+                                        question(PropertyNames.nearest(near.words())))));
+            }
+        }
+    }
+
+    private static String question(Optional<String> meant) {
+        return meant.map(name -> " Did you mean '" + name + "'?").orElse("");
     }
 
     private static Set<ConfigurationProperty> find(Environment environment) {
         try {
-            Binder.get(environment)
-                    .bind(
-                            PREFIX,
-                            Bindable.of(SupervisorProperties.class),
-                            new NoUnboundElementsBindHandler(BindHandler.DEFAULT, source -> true));
+            SupervisorProperties.bind(
+                    environment,
+                    new NoUnboundElementsBindHandler(
+                            BindHandler.DEFAULT, source -> !EnvironmentVariables.isOfVariables(source)));
         } catch (BindException e) {
             if (e.getCause() instanceof UnboundConfigurationPropertiesException unbound) {
                 return unbound.getUnboundProperties();
@@ -70,7 +100,7 @@ final class UnknownProperties {
                 type = arguments[arguments.length - 1];
                 continue;
             }
-            Map<String, Type> known = type instanceof Class<?> record ? partsOf(record) : Map.of();
+            Map<String, Type> known = PropertyNames.partsOf(type);
             String part = unknown.getElement(i, Form.UNIFORM);
             Type next = typeOf(part, known);
             if (next == null) {
@@ -90,15 +120,5 @@ final class UnknownProperties {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static Map<String, Type> partsOf(Class<?> type) {
-        Map<String, Type> parts = new LinkedHashMap<>();
-        if (type.isRecord()) {
-            for (RecordComponent component : type.getRecordComponents()) {
-                parts.put(DataObjectPropertyName.toDashedForm(component.getName()), component.getGenericType());
-            }
-        }
-        return parts;
     }
 }

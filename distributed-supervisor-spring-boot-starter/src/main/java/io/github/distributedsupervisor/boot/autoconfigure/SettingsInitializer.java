@@ -1,0 +1,45 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+/** Brings the settings into the form that Spring Boot understands, before any condition or bean reads them. */
+final class SettingsInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    /** The properties that conditions read, with their defaults. */
+    private static final Map<String, Boolean> SWITCHES =
+            Map.of("distributed-supervisor.enabled", true, "distributed-supervisor.console.enabled", false);
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        SpringBootVersions.requireSupported();
+        ConfigurableEnvironment environment = context.getEnvironment();
+        EnvironmentVariables.of(environment).forEach(EnvironmentVariables::addAsProperties);
+        spellOutSwitches(environment);
+    }
+
+    /** A condition takes each text other than "true" for false, also "yes", "on", an empty text and a typo. */
+    private static void spellOutSwitches(ConfigurableEnvironment environment) {
+        Binder binder = Binder.get(environment);
+        Map<String, Object> spelled = new LinkedHashMap<>();
+        SWITCHES.forEach((name, usual) -> binder.bind(name, String.class).ifBound(text -> {
+            if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+                spelled.put(
+                        name,
+                        text.isBlank()
+                                ? usual
+                                : binder.bind(name, Boolean.class).get());
+            }
+        }));
+        if (!spelled.isEmpty()) {
+            environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("switchesOfDistributedSupervisor", spelled));
+        }
+    }
+}
