@@ -364,6 +364,20 @@
         <excludedGroups/>
       </properties>
     </profile>
+    <!-- A Kotlin application on two nodes: ./mvnw -Pkotlin -pl kotlin-tests -am -DskipUnitTests verify -->
+    <profile>
+      <id>kotlin</id>
+      <modules>
+        <module>kotlin-tests</module>
+      </modules>
+    </profile>
+    <!-- Applications with other libraries and other versions of Spring Boot. Its pom.xml has the commands. -->
+    <profile>
+      <id>compatibility</id>
+      <modules>
+        <module>compatibility-tests</module>
+      </modules>
+    </profile>
     <!-- The lint this-escape is unknown to JDK 17 and not wanted with later JDKs either. -->
     <profile>
       <id>jdk21-lint</id>

@@ -1,0 +1,5 @@
+/** Starts applications as processes, each with the libraries that its test chooses. */
+@NullMarked
+package io.github.distributedsupervisor.compatibility;
+
+import org.jspecify.annotations.NullMarked;
