@@ -7,14 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import jakarta.validation.ConstraintViolationException;
-import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -358,9 +357,9 @@ class JobFeaturesTest {
     static class ValidatedJob {
         @Scheduled(fixedDelay = 50)
         @OncePerCluster("validated")
-        @NotNull
-        public @Nullable String run() {
-            return null;
+        @Size(min = 1)
+        public String run() {
+            return "";
         }
     }
 
