@@ -308,6 +308,8 @@
               <ignoredNonTestScopedDependencies combine.children="append">
                 <!-- Comes with spring-security-web. -->
                 <dep>org.springframework.security:spring-security-core</dep>
+                <!-- Optional for applications. -->
+                <dep>jakarta.validation:jakarta.validation-api</dep>
                 <!-- Comes with spring-boot-starter. -->
                 <dep>org.yaml:snakeyaml</dep>
                 <!-- Brings the classes of Micrometer along. -->
