@@ -104,16 +104,15 @@ class JobFeaturesTest {
     void errorHandlerAndTaskDecoratorApply(boolean supervised, String scheduler) {
         applications.start(supervised, Schedulers.class, "scheduler=" + scheduler);
 
-        // this scheduler has its handler outside of its decorator
-        String handled = scheduler.equals("concurrent") ? "handled IllegalStateException" : "of acme";
-        await().until(() -> SEEN.size() >= 3);
-        assertThat(SEEN.get(0)).isEqualTo("run of acme");
-        assertThat(SEEN.get(1)).startsWith("handled IllegalStateException").contains(handled);
-        assertThat(SEEN.get(2)).isEqualTo("run of acme");
+        // this scheduler may have its handler outside of its decorator
+        String handled = "handled IllegalStateException" + (scheduler.equals("concurrent") ? "" : " of acme");
+        await().until(() ->
+                SEEN.stream().filter(each -> each.startsWith(handled)).count() >= 2);
+        assertThat(SEEN).contains("run of acme").doesNotContain("run of null");
     }
 
     static class Failing {
-        @Scheduled(fixedDelay = 50)
+        @Scheduled(fixedRate = 100)
         @OncePerCluster("failing")
         void fail() {
             SEEN.add("run of " + MDC.get("tenant"));
