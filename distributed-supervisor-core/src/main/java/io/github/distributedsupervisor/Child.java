@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Failures.</b> An unchecked exception or an error is a crash: the caller gets a {@link
  * ChildInvocationException}, and the supervisor restarts the child according to its {@link Restart} policy. The
  * next instance handles the messages that are waiting. Some exceptions from a message handler are an answer instead:
- * checked exceptions, {@link ChildReplyException}, and those listed in {@link SupervisedChild#answers} or {@link
- * ChildSpec#answers}. Then the caller, if one waits, gets the exception and the child keeps running.
+ * checked exceptions, {@link ChildReplyException}, and those listed in {@link SupervisedChild#answers}, {@link
+ * ChildSpec#answers} or {@link DistributedSupervisorBuilder#answers}. Then the caller, if one waits, gets the exception
+ * and the child keeps running. The same applies when an interceptor, such as Spring's method validation, refuses a call.
  */
 public interface Child {
 

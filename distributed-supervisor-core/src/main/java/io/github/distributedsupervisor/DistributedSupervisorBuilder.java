@@ -4,11 +4,15 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.internal.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import io.github.distributedsupervisor.spi.ExceptionForm;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.ArrayList;
@@ -42,6 +46,9 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     private final Map<String, ChildSpec> onDemand = new LinkedHashMap<>();
     private final List<SupervisorListener> listeners = new ArrayList<>();
     private final Set<String> messagePackages = new TreeSet<>();
+    private final Set<String> answers = new TreeSet<>();
+    private final Map<String, ContextPropagator> propagators = new LinkedHashMap<>();
+    private final Map<String, ExceptionForm<?>> exceptionForms = new LinkedHashMap<>();
     private @Nullable MessageCodec codec;
     private @Nullable MessageObserver observer;
     private ClassLoader classLoader = DistributedSupervisorBuilder.class.getClassLoader();
@@ -175,6 +182,45 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     }
 
     /**
+     * Adds unchecked exceptions that are answers instead of crashes, for all types of children on this node.
+     * Subclasses are included.
+     *
+     * @param exceptions their classes
+     * @return this
+     * @see SupervisedChild#answers
+     */
+    @SafeVarargs
+    public final DistributedSupervisorBuilder answers(Class<? extends RuntimeException>... exceptions) {
+        for (Class<?> exception : exceptions) {
+            answers.add(exception.getName());
+        }
+        return this;
+    }
+
+    /**
+     * Lets a value of the sender's thread travel with each message. By default none does.
+     *
+     * @param propagator replaces an earlier one of the same name
+     * @return this
+     */
+    public DistributedSupervisorBuilder propagate(ContextPropagator propagator) {
+        propagators.put(Objects.requireNonNull(propagator.name()), propagator);
+        return this;
+    }
+
+    /**
+     * Says how a class of exceptions gets from a child to its caller. Exceptions of the JDK and of the {@linkplain
+     * #messagePackage allowed packages} need no form if their fields can be sent.
+     *
+     * @param form replaces an earlier one for the same class
+     * @return this
+     */
+    public DistributedSupervisorBuilder exceptionForm(ExceptionForm<?> form) {
+        exceptionForms.put(form.type().getName(), form);
+        return this;
+    }
+
+    /**
      * Replaces the codec. {@link #messagePackage} has no effect on another codec.
      *
      * @param newCodec the codec; null for the default
@@ -241,6 +287,12 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      */
     public DistributedSupervisor build() {
         MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
+        CallRules calls = CallRules.of(
+                answers,
+                List.copyOf(propagators.values()),
+                new ExceptionClasses(classLoader, messagePackages, exceptionForms),
+                messageCodec,
+                settings().sizeLimits());
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new SupervisorAssembly.Plan(
                 hazelcast,
                 name,
@@ -253,7 +305,8 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 messageCodec,
                 classLoader,
                 store,
-                settings()));
+                settings(),
+                calls));
         if (!joinLater) {
             try {
                 supervisor.join();

@@ -4,7 +4,7 @@ import java.io.Serial;
 
 /**
  * The child threw an exception while it handled a call. The original exception is available as text, because the caller
- * may not have its class.
+ * may not have its class. If it was an answer and can be sent, a copy of it is the cause.
  */
 public final class ChildInvocationException extends SupervisorException {
 
@@ -28,8 +28,23 @@ public final class ChildInvocationException extends SupervisorException {
      */
     public ChildInvocationException(
             String child, String remoteType, String remoteMessage, String remoteStack, boolean crashed) {
+        this(child, remoteType, remoteMessage, remoteStack, crashed, "");
+    }
+
+    /**
+     * Creates an exception from the exception of the child, with an explanation.
+     *
+     * @param child the child's name
+     * @param remoteType the class of the exception
+     * @param remoteMessage its message
+     * @param remoteStack its stack trace
+     * @param crashed true when the child crashed; false when the exception was an answer
+     * @param advice a sentence for the end of the message; may be empty
+     */
+    public ChildInvocationException(
+            String child, String remoteType, String remoteMessage, String remoteStack, boolean crashed, String advice) {
         super("child '" + child + "' " + (crashed ? "crashed with " : "answered with ") + remoteType + ": "
-                + remoteMessage);
+                + remoteMessage + (advice.isEmpty() ? "" : ". " + advice));
         this.child = child;
         this.remoteType = remoteType;
         this.remoteMessage = remoteMessage;

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
+import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
@@ -72,7 +73,8 @@ public final class SupervisorAssembly {
             MessageCodec codec,
             ClassLoader classLoader,
             @Nullable ChildStore store,
-            Settings settings) {
+            Settings settings,
+            CallRules calls) {
 
         public Plan {
             factories = Map.copyOf(factories);
@@ -155,7 +157,8 @@ public final class SupervisorAssembly {
                 error -> fatal(error, Objects.requireNonNull(runtime.get())),
                 name,
                 observing,
-                guard::holds);
+                guard::holds,
+                plan.calls());
         ChildHost host = new ChildHost(new ChildHost.Parts(
                 registry,
                 transport::control,
@@ -185,7 +188,8 @@ public final class SupervisorAssembly {
                 closed);
         watch.attach(node.leaseThread());
         runtime.set(node);
-        Messenger messenger = new Messenger(channels, codec, limits, time, threads.callbacks(), observing);
+        Messenger messenger =
+                new Messenger(channels, codec, limits, time, threads.callbacks(), observing, plan.calls());
         channels.start();
         DefaultSupervisor assembled = new DefaultSupervisor(
                 name,

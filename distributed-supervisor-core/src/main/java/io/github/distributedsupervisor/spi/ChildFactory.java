@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.spi;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.SupervisedChild;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,4 +26,35 @@ public interface ChildFactory {
      * @param child a child that this factory created
      */
     default void destroy(Child child) {}
+
+    /**
+     * The class that says how a child behaves, by its {@link SupervisedChild} annotation. Override this if children
+     * can be proxies.
+     *
+     * @param child a child that this factory created
+     * @return by default the class of the object
+     */
+    default Class<?> classOf(Child child) {
+        return child.getClass();
+    }
+
+    /**
+     * Called on the thread of a child right before {@link Child#onStart}. An exception counts as a failed start.
+     *
+     * @param child a child that this factory created
+     * @param mailbox lets the factory run tasks in turn with the child's messages, until {@link #destroy}
+     */
+    default void attach(Child child, ChildMailbox mailbox) {}
+
+    /**
+     * Whether an unchecked exception came from an interceptor that has refused a message, and not from the child's own
+     * code. The caller then gets the exception itself, and the child keeps running. Called on the thread of the child.
+     *
+     * @param child a child that this factory created
+     * @param failure what the child, or the stage that it returned, has failed with
+     * @return false by default
+     */
+    default boolean isRefusal(Child child, Throwable failure) {
+        return false;
+    }
 }

@@ -88,7 +88,7 @@ class ArchitectureTest {
                 .callMethod(UUID.class, "randomUUID")),
         A_RUNNING_CHILD_KNOWS_NO_HAZELCAST(noClasses()
                 .that()
-                .resideInAnyPackage("..internal.child..", DECISIONS)
+                .resideInAnyPackage("..internal.child..", "..internal.calls..", DECISIONS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.hazelcast..")),
@@ -139,6 +139,8 @@ class ArchitectureTest {
         NO_CLASS_IS_FOUND_BY_ITS_NAME(noClasses()
                 .that()
                 .doNotHaveSimpleName("VirtualThreads") // it uses a constant name
+                .and()
+                .doNotHaveSimpleName("ExceptionClasses") // it loads allowed classes only, as the codec does
                 .should()
                 .callMethodWhere(findsAClass())),
         WHAT_CROSSES_THE_WIRE_HAS_A_NUMBER_INSTEAD_OF_A_CLASS_NAME(noClasses()

@@ -1,12 +1,13 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.child.Envelope.Kind;
 import io.github.distributedsupervisor.internal.messaging.TypedMethods;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Implements an interface by sending each call as a message to a child that is tested alone. */
@@ -39,13 +40,16 @@ final class ProbedInterface implements InvocationHandler {
                 return null;
             }
             case ASYNC -> {
-                return plan.answerOf(() -> life.ask(Kind.INVOKE, message));
+                return plan.answerOf(() -> life.ask(Kind.INVOKE, message, plan.exceptions()));
+            }
+            case COMPOSE -> {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             default -> {
                 try {
-                    return life.call(Kind.INVOKE, message);
-                } catch (ChildInvocationException e) {
-                    throw plan.declared(e);
+                    return life.call(Kind.INVOKE, message, plan.exceptions());
+                } catch (ExecutionException e) {
+                    throw Objects.requireNonNull(e.getCause());
                 }
             }
         }

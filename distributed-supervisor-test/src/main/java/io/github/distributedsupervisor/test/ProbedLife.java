@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.FailureText;
@@ -77,6 +78,7 @@ final class ProbedLife implements Records, InstanceMaker {
     private final HandTime time = new HandTime();
     private final TestThread thread = new TestThread();
     private final MessageCodec codec;
+    private final CallRules calls;
     private final ChildHost host;
     private ChildRecord record;
     private @Nullable Child child;
@@ -90,6 +92,7 @@ final class ProbedLife implements Records, InstanceMaker {
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
+        this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec);
         ProcessServices services = new ProcessServices(
                 thread,
                 time,
@@ -105,7 +108,8 @@ final class ProbedLife implements Records, InstanceMaker {
                 error -> {},
                 "",
                 null,
-                () -> true);
+                () -> true,
+                calls);
         this.host = new Host(new ChildHost.Parts(
                 this,
                 (node, request) -> CompletableFuture.completedFuture(null),
@@ -177,6 +181,11 @@ final class ProbedLife implements Records, InstanceMaker {
     }
 
     @Override
+    public ChildFactory factory() {
+        return factory;
+    }
+
+    @Override
     public void dispose(Child disposed) {
         factory.destroy(disposed);
         child = null;
@@ -216,10 +225,16 @@ final class ProbedLife implements Records, InstanceMaker {
     }
 
     CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message) {
+        return ask(kind, message, List.of());
+    }
+
+    CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message, List<Class<?>> declared) {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         deliver(kind, message, reply -> {
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(codec.decode(answered.payload().bytes(codec)));
+            } else if (reply instanceof Reply.Failed failed) {
+                answer.completeExceptionally(calls.reader().read(name(), failed, declared));
             } else if (!(reply instanceof Reply.Accepted)) {
                 answer.completeExceptionally(
                         reply instanceof Reply.Refused
@@ -232,7 +247,16 @@ final class ProbedLife implements Records, InstanceMaker {
 
     @Nullable
     Object call(Envelope.Kind kind, Object message) {
-        CompletableFuture<@Nullable Object> answer = ask(kind, message);
+        try {
+            return call(kind, message, List.of());
+        } catch (ExecutionException e) {
+            throw (RuntimeException) Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    @Nullable
+    Object call(Envelope.Kind kind, Object message, List<Class<?>> declared) throws ExecutionException {
+        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared);
         if (!answer.isDone()) {
             throw new IllegalStateException("child '" + name() + "', which is " + status()
                     + ", has not answered: use callAsync, then let time pass or complete what it waits for");
@@ -242,8 +266,6 @@ final class ProbedLife implements Records, InstanceMaker {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
-        } catch (ExecutionException e) {
-            throw (RuntimeException) Objects.requireNonNull(e.getCause());
         }
     }
 

@@ -57,7 +57,7 @@ final class ChildInstance {
         this.context = context;
         this.maker = maker;
         this.services = services;
-        this.messages = new MessageHandling(name, this, services, maker.answers());
+        this.messages = new MessageHandling(name, this, services, maker);
     }
 
     void setOwner(ProcessOwner newOwner) {
@@ -84,7 +84,7 @@ final class ChildInstance {
             if (state != null && child instanceof Stateful<?> stateful) {
                 restore(CapturedState.of(state), stateful);
             }
-            messages.readTraitsOf(child().getClass());
+            messages.begin(child());
             child().onStart(context);
             inspectState();
             return null;
@@ -248,7 +248,12 @@ final class ChildInstance {
     Delivery holdingAnswer(Delivery delivery) {
         return writes == null || !delivery.envelope().kind().isAnswered()
                 ? delivery
-                : new Delivery(delivery.envelope(), delivery.expiresAtNanos(), reply -> answer(delivery, reply));
+                : new Delivery(
+                        delivery.envelope(),
+                        delivery.expiresAtNanos(),
+                        reply -> answer(delivery, reply),
+                        null,
+                        delivery.task());
     }
 
     private void answer(Delivery delivery, Reply reply) {

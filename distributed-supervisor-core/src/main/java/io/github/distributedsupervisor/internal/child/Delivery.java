@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,17 +15,22 @@ import org.jspecify.annotations.Nullable;
  * @param replyTo receives the reply, on any thread; must not block
  * @param handling tells the observer how this message is handled; null without an observer, and before the message is
  *     handled
+ * @param task runs instead of a method of the child; null for a message
  */
 public record Delivery(
-        Envelope envelope, long expiresAtNanos, Consumer<Reply> replyTo, MessageObserver.@Nullable Handling handling) {
+        Envelope envelope,
+        long expiresAtNanos,
+        Consumer<Reply> replyTo,
+        MessageObserver.@Nullable Handling handling,
+        ChildMailbox.@Nullable Task task) {
 
     /** Without an observer. */
     public Delivery(Envelope envelope, long expiresAtNanos, Consumer<Reply> replyTo) {
-        this(envelope, expiresAtNanos, replyTo, null);
+        this(envelope, expiresAtNanos, replyTo, null, null);
     }
 
     Delivery observedBy(MessageObserver.@Nullable Handling newHandling) {
-        return newHandling == null ? this : new Delivery(envelope, expiresAtNanos, replyTo, newHandling);
+        return newHandling == null ? this : new Delivery(envelope, expiresAtNanos, replyTo, newHandling, task);
     }
 
     /** Tells the observer that the message was answered or, if it needs no answer, that it was handled. */
@@ -57,10 +63,15 @@ public record Delivery(
     /** A copy that ignores every reply after the first. */
     Delivery once() {
         AtomicBoolean replied = new AtomicBoolean();
-        return new Delivery(envelope, expiresAtNanos, reply -> {
-            if (replied.compareAndSet(false, true)) {
-                replyTo.accept(reply);
-            }
-        });
+        return new Delivery(
+                envelope,
+                expiresAtNanos,
+                reply -> {
+                    if (replied.compareAndSet(false, true)) {
+                        replyTo.accept(reply);
+                    }
+                },
+                null,
+                task);
     }
 }

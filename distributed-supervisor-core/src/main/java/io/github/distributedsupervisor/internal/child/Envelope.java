@@ -14,7 +14,7 @@ import java.util.Map;
  * @param sender the node it comes from
  * @param session increases when the sender starts a new sequence, after a message was refused
  * @param sequence the number of the message in its session, from 0; a mailbox accepts messages only in this order
- * @param headers passed from the observer on the sending node to the observer on the receiving node
+ * @param headers what the observer on the sending node passes on, and the context of the sender
  */
 public record Envelope(
         String name,
@@ -26,6 +26,22 @@ public record Envelope(
         long session,
         long sequence,
         Map<String, String> headers) {
+
+    /** The estimated number of bytes that this uses in memory. */
+    long size() {
+        return sizeOf(payload, headers);
+    }
+
+    /** The estimated number of bytes that a message with its headers uses in memory. */
+    public static long sizeOf(Payload payload, Map<String, String> headers) {
+        long size = payload.size();
+        if (!headers.isEmpty()) {
+            for (String value : headers.values()) {
+                size += value.length();
+            }
+        }
+        return size;
+    }
 
     /** How a message is handled. Sent by ordinal: add new values only at the end. */
     public enum Kind {

@@ -1,12 +1,14 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.Thrown;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Converts exceptions to text. Nodes exchange only the text, because the other node may not have the class. */
+/** Converts exceptions to text. Nodes always exchange the text, because the other node may not have the class. */
 public final class FailureText {
 
     private static final int LONGEST = 8_000;
@@ -57,7 +59,21 @@ public final class FailureText {
     }
 
     static Reply.Failed reply(Throwable failure, boolean crashed) {
-        return new Reply.Failed(failure.getClass().getName(), messageOf(failure), stackOf(failure), crashed);
+        return reply(failure, crashed, false, null);
+    }
+
+    static Reply.Failed reply(Throwable failure, boolean crashed, boolean refused, @Nullable Thrown thrown) {
+        return new Reply.Failed(
+                failure.getClass().getName(), messageOf(failure), stackOf(failure), crashed, refused, thrown);
+    }
+
+    /** The end of the log line of a crash: how the exception could be an answer instead. Empty if it cannot. */
+    public static String adviceOnCrash(Throwable failure) {
+        return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
+                ? ". If its methods throw this exception to refuse a message, keep the child running with"
+                        + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
+                        + ".class), or for all types with distributed-supervisor.answers"
+                : "";
     }
 
     private static String cut(String text, int longest) {

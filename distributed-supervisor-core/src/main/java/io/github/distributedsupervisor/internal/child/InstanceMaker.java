@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and disposes of the {@link Child} object of a process. */
 public interface InstanceMaker {
@@ -17,6 +19,11 @@ public interface InstanceMaker {
     /** Class names of the unchecked exceptions that are answers, in addition to those that the child's class lists. */
     default Set<String> answers() {
         return Set.of();
+    }
+
+    /** The factory that creates the child; null without one. */
+    default @Nullable ChildFactory factory() {
+        return null;
     }
 
     /** Called when the running child gets a higher incarnation after a network split. Called on any thread. */

@@ -62,6 +62,9 @@ public final class Mailbox {
             return sealed;
         }
         Envelope envelope = delivery.envelope();
+        if (delivery.task() != null) { // tasks have no sender, and their order is that of their arrival
+            return add(delivery) ? null : Reply.Refused.FULL;
+        }
         Position expected = senders.computeIfAbsent(envelope.sender(), sender -> new Position());
         boolean next = envelope.session() == expected.session
                 ? envelope.sequence() == expected.sequence
@@ -69,13 +72,16 @@ public final class Mailbox {
         if (!next) {
             return Reply.Refused.OUT_OF_ORDER;
         }
-        if (queue.size() >= capacity || !space.reserve(envelope.payload().size())) {
+        if (!add(delivery)) {
             return Reply.Refused.FULL;
         }
         expected.session = envelope.session();
         expected.sequence = envelope.sequence() + 1;
-        queue.add(delivery);
         return null;
+    }
+
+    private boolean add(Delivery delivery) {
+        return queue.size() < capacity && space.reserve(delivery.envelope().size()) && queue.add(delivery);
     }
 
     /** Removes the data of a sender that has left the cluster. Its id is never used again. */
@@ -118,11 +124,15 @@ public final class Mailbox {
 
     /** Counts the memory of a polled message until {@link #release}, because its answer comes later. */
     void retain(Delivery delivery) {
-        space.add(delivery.envelope().payload().size());
+        space.add(delivery.envelope().size());
     }
 
     void release(Delivery delivery) {
-        space.release(delivery.envelope().payload().size());
+        space.release(delivery.envelope().size());
+    }
+
+    synchronized boolean isOpen() {
+        return sealed == null;
     }
 
     /** The number of waiting messages. */

@@ -5,7 +5,12 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.Thrown;
+import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -30,7 +35,7 @@ final class MessageHandling {
     private final String name;
     private final ChildInstance instance;
     private final ProcessServices services;
-    private final Set<String> answersOfSpec;
+    private final InstanceMaker maker;
     // messages whose answer is not complete yet, compared by identity; created on first use, because most children
     // answer at once
     private Set<Delivery> awaited = Set.of();
@@ -42,40 +47,54 @@ final class MessageHandling {
     /** The next time of the reminder that runs now, in epoch millis; null when it was not set again. */
     private @Nullable Long again;
 
-    MessageHandling(String name, ChildInstance instance, ProcessServices services, Set<String> answersOfSpec) {
+    MessageHandling(String name, ChildInstance instance, ProcessServices services, InstanceMaker maker) {
         this.name = name;
         this.instance = instance;
         this.services = services;
-        this.answersOfSpec = answersOfSpec;
+        this.maker = maker;
     }
 
-    /** Reads the annotation of the child's class. */
-    void readTraitsOf(Class<?> type) {
-        traits = MessageTraits.of(type);
+    /** Reads the annotation of a new child's class, and lets its factory use the mailbox. */
+    void begin(Child child) {
+        ChildFactory factory = maker.factory();
+        traits = MessageTraits.of(factory == null ? child.getClass() : factory.classOf(child));
+        if (factory != null) {
+            factory.attach(child, new TaskMailbox(name, instance.process().mailbox(), services));
+        }
     }
 
     void handle(Delivery delivery) {
         Envelope envelope = delivery.envelope();
+        ChildMailbox.Task task = delivery.task();
         Object message;
+        Runnable leaveContext;
         try {
-            message = Objects.requireNonNull(envelope.payload().value(services.codec()), "the decoded message is null");
+            message = task != null
+                    ? task
+                    : Objects.requireNonNull(envelope.payload().value(services.codec()), "the decoded message is null");
+            leaveContext = services.calls().contexts().restore(envelope.headers());
         } catch (Throwable e) {
             instance.reportIfFatal(e);
             LOG.warn("child '{}' cannot read a message: {}", name, LogText.of(FailureText.summaryOf(e)));
             delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
             return;
         }
-        receive(delivery.observedBy(instance.observe(envelope, message)), message);
+        try {
+            receive(task != null ? delivery : delivery.observedBy(instance.observe(envelope, message)), message);
+        } finally {
+            leaveContext.run();
+        }
     }
 
     private void receive(Delivery delivery, Object message) {
         Envelope envelope = delivery.envelope();
+        ChildMailbox.Task task = delivery.task();
         CurrentChild current = CurrentChild.enter(name, envelope.callers());
         Throwable failure = null;
         try {
             Child receiver = instance.child();
             switch (envelope.kind()) {
-                case CALL -> answer(delivery, () -> receiver.onCall(message));
+                case CALL -> answer(delivery, () -> task != null ? task.run(receiver) : receiver.onCall(message));
                 case INVOKE ->
                     answer(delivery, () -> ChildMethods.of(receiver.getClass()).invoke(receiver, message));
                 case INVOKE_CAST -> {
@@ -93,13 +112,10 @@ final class MessageHandling {
             }
         } catch (Throwable e) {
             failure = e;
-            if (isCrash(e)) {
+            if (isCrash(e) && !isRefusal(e)) {
                 instance.requestEnd(e);
             } else {
-                LOG.warn(
-                        "child '{}' threw an exception while it handled a message that needs no answer",
-                        name,
-                        LogText.of(e));
+                logUnanswered(e);
             }
         } finally {
             current.leave();
@@ -108,6 +124,13 @@ final class MessageHandling {
             }
             delivery.left();
         }
+    }
+
+    private void logUnanswered(Throwable failure) {
+        LOG.warn(
+                "child '{}' threw an exception while it handled a message that needs no answer",
+                name,
+                LogText.of(failure));
     }
 
     /** Calls {@code onSchedule} for a schedule or reminder that is due. */
@@ -251,7 +274,7 @@ final class MessageHandling {
     private void succeed(Delivery delivery, @Nullable Object answer) {
         Reply reply;
         try {
-            Payload payload = Payload.of(answer, services.codec());
+            Payload payload = Payload.of(delivery.task() != null ? null : answer, services.codec());
             payload.check(services.limits(), name);
             reply = new Reply.Answer(payload);
         } catch (MessageTooLargeException e) {
@@ -264,22 +287,37 @@ final class MessageHandling {
     }
 
     private void fail(Delivery delivery, Throwable failure) {
-        boolean crashed = isCrash(failure);
+        boolean refused = isRefusal(failure);
+        boolean crashed = !refused && isCrash(failure);
         if (crashed) {
             instance.requestEnd(failure);
+        } else if (delivery.task() != null) {
+            logUnanswered(failure);
         }
-        delivery.reply(
-                failure instanceof UncallableException
-                        ? new Reply.Invalid(FailureText.messageOf(failure))
-                        : FailureText.reply(failure, crashed));
+        if (failure instanceof UncallableException) {
+            delivery.reply(new Reply.Invalid(FailureText.messageOf(failure)));
+        } else {
+            Thrown thrown =
+                    delivery.task() != null ? null : services.calls().writer().write(failure);
+            delivery.reply(FailureText.reply(failure, crashed, refused, thrown));
+        }
         delivery.ended(failure);
+    }
+
+    private boolean isRefusal(Throwable e) {
+        ChildFactory factory = maker.factory();
+        return e instanceof RuntimeException
+                && factory != null
+                && !instance.isDisposed()
+                && factory.isRefusal(instance.child(), e);
     }
 
     private boolean isCrash(Throwable e) {
         return (e instanceof RuntimeException
                         && !(e instanceof ChildReplyException
                                 || e instanceof UncallableException
-                                || traits.isAnswer(e, answersOfSpec)))
+                                || traits.isAnswer(
+                                        e, maker.answers(), services.calls().answers())))
                 || e instanceof Error;
     }
 }

@@ -48,10 +48,11 @@ record MessageTraits(boolean reentrant, Set<String> answers) {
         return null;
     }
 
-    /** Whether the class of an exception or one of its superclasses is in one of the two sets. */
-    boolean isAnswer(Throwable failure, Set<String> alsoAnswers) {
+    /** Whether the class of an exception or one of its superclasses is in one of the three sets. */
+    boolean isAnswer(Throwable failure, Set<String> ofSpec, Set<String> ofAllTypes) {
         for (Class<?> each = failure.getClass(); each != null; each = each.getSuperclass()) {
-            if (answers.contains(each.getName()) || alsoAnswers.contains(each.getName())) {
+            String name = each.getName();
+            if (answers.contains(name) || ofSpec.contains(name) || ofAllTypes.contains(name)) {
                 return true;
             }
         }

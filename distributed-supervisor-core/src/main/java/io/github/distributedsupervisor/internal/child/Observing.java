@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import io.github.distributedsupervisor.spi.MessageObserver.Handling;
@@ -44,7 +45,7 @@ public final class Observing {
                         incarnation,
                         mode(envelope.kind()),
                         Payload.operationOf(message)),
-                envelope.headers())));
+                CallerContexts.without(envelope.headers()))));
     }
 
     private static Mode mode(Envelope.Kind kind) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the supervisor's name, for the log
  * @param observing calls the message observer; null without one
  * @param permit whether children may run now; called before each start, message and timer, so it must be fast
+ * @param calls carries the context of callers and the exceptions of children
  */
 public record ProcessServices(
         Executor executor,
@@ -42,4 +44,5 @@ public record ProcessServices(
         Consumer<VirtualMachineError> fatal,
         String name,
         @Nullable Observing observing,
-        BooleanSupplier permit) {}
+        BooleanSupplier permit,
+        CallRules calls) {}

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.internal.calls.ExceptionReader;
+import io.github.distributedsupervisor.internal.calls.Thrown;
 import org.jspecify.annotations.Nullable;
 
 /** The reply of a child's node to a message. */
@@ -14,8 +16,20 @@ public sealed interface Reply {
     /** A call was answered. */
     record Answer(Payload payload) implements Reply {}
 
-    /** The child threw an exception. {@code crashed} is false when the exception is an answer. */
-    record Failed(String type, String message, String stack, boolean crashed) implements Reply {}
+    /**
+     * The child threw an exception.
+     *
+     * @param crashed false when the exception is an answer
+     * @param refused whether an interceptor threw it instead of the child's own code
+     * @param thrown null for an error, and from a node of the first release
+     */
+    record Failed(
+            String type,
+            String message,
+            String stack,
+            boolean crashed,
+            boolean refused,
+            @Nullable Thrown thrown) implements Reply, ExceptionReader.Failure {}
 
     /** The message or the answer could not be decoded or encoded, or is of a type that is not allowed. */
     record Invalid(String message) implements Reply {}

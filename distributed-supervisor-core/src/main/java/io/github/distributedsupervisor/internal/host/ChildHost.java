@@ -384,7 +384,7 @@ public class ChildHost implements ProcessOwner {
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = children.get(process.name());
         if (child != null && child.isCurrent(process) && child.stage != HostedChild.Stage.LEAVING) {
-            LOG.warn("child '{}' crashed", child.name, LogText.of(thrown));
+            LOG.warn("child '{}' crashed{}", child.name, FailureText.adviceOnCrash(thrown), LogText.of(thrown));
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
     }

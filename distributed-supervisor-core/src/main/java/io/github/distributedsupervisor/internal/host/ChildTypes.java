@@ -142,6 +142,11 @@ public final class ChildTypes {
             }
 
             @Override
+            public @Nullable ChildFactory factory() {
+                return factories.get(spec.type());
+            }
+
+            @Override
             public void dispose(Child child) {
                 factoryOf(spec).destroy(child);
             }

@@ -86,7 +86,7 @@ final class Channel {
                 channels.watch(this);
                 watched = true;
             }
-            if (!space.reserve(pending.payload.size())) {
+            if (!space.reserve(pending.size())) {
                 throw noSpace(pending);
             }
             waiting.add(pending);
@@ -101,7 +101,7 @@ final class Channel {
 
     private MailboxFullException noSpace(Pending pending) {
         SharedSpace all = channels.capacity().space();
-        return new MailboxFullException("a message of " + pending.payload.size() + " bytes to child '" + name
+        return new MailboxFullException("a message of " + pending.size() + " bytes to child '" + name
                 + "' does not fit into the memory for messages: this node is already sending " + all.used()
                 + " of at most " + all.limit()
                 + " bytes; slow down, or raise distributed-supervisor.mailbox.max-memory");
@@ -109,7 +109,7 @@ final class Channel {
 
     private void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
         if (channels.finish(pending, reply, failure)) {
-            space.release(pending.payload.size());
+            space.release(pending.size());
         }
     }
 

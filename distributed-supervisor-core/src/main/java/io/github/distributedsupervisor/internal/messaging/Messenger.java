@@ -8,6 +8,8 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.child.CurrentChild;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Observing;
@@ -20,12 +22,14 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ public final class Messenger {
     private final Executor callbacks;
     private final SizeLimits limits;
     private final @Nullable Observing observing;
+    private final CallRules calls;
     private final LongAdder lostCasts = new LongAdder();
 
     /** The bytes of the answers that wait for a thread to complete their futures. */
@@ -59,7 +64,9 @@ public final class Messenger {
             SizeLimits limits,
             Time time,
             Executor callbacks,
-            @Nullable Observing observing) {
+            @Nullable Observing observing,
+            CallRules calls) {
+        this.calls = calls;
         this.observing = observing;
         this.channels = channels;
         this.codec = codec;
@@ -80,8 +87,40 @@ public final class Messenger {
         return Payload.ofCall(parts, codec);
     }
 
+    /**
+     * A message that gets an answer.
+     *
+     * @param declared the exceptions that the caller expects
+     * @param context from {@link #contextFor}; applies where the sending thread has no values of its own
+     */
+    record Call(
+            String name,
+            Envelope.Kind kind,
+            Payload message,
+            Duration timeout,
+            List<Class<?>> declared,
+            Map<String, String> context) {}
+
+    /** The context of the current thread, for a message that is sent later. */
+    Map<String, String> contextFor(String name) {
+        return calls.contexts().capture(name);
+    }
+
     /** Sends a call and waits for the answer. */
     public @Nullable Object call(String name, Envelope.Kind kind, Payload message, Duration timeout) {
+        try {
+            return call(new Call(name, kind, message, timeout, List.of(), Map.of()));
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new SupervisorException("call failed", e);
+        }
+    }
+
+    /** Sends a call and waits for the answer. Throws no checked exceptions but the declared ones. */
+    @Nullable
+    Object call(Call call) throws Exception {
+        String name = call.name();
         List<String> waiting = CurrentChild.waiting();
         if (waiting.contains(name)) {
             throw new CallCycleException("child '" + name + "' would wait for itself: " + String.join(" -> ", waiting)
@@ -90,7 +129,7 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(name, kind, message, timeout, waiting, answer, (reply, step) -> completion.complete(step));
+        send(call, waiting, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -106,7 +145,7 @@ public final class Messenger {
         }
     }
 
-    private static RuntimeException rethrowable(@Nullable Throwable failure) {
+    private static Exception rethrowable(@Nullable Throwable failure) {
         if (failure instanceof SupervisorException known) {
             known.setStackTrace(new Throwable().getStackTrace()); // the stack trace of the caller is more useful
             return known;
@@ -114,25 +153,31 @@ public final class Messenger {
         if (failure instanceof Error error) {
             throw error;
         }
-        return failure instanceof RuntimeException known ? known : new SupervisorException("call failed", failure);
+        return failure instanceof Exception known ? known : new SupervisorException("call failed", failure);
     }
 
     /** Sends a call without waiting for the answer. */
     public CompletableFuture<@Nullable Object> callAsync(
             String name, Envelope.Kind kind, Payload message, Duration timeout) {
+        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()));
+    }
+
+    CompletableFuture<@Nullable Object> callAsync(Call call) {
         if (answerBytes.get() > channels.capacity().space().limit()) {
-            throw new MailboxFullException(
-                    "nothing was sent to child '" + name + "': the answers to earlier asynchronous calls wait for"
-                            + " their callbacks and fill distributed-supervisor.mailbox.max-memory. Give callbacks that block"
-                            + " their own executor, for example with thenApplyAsync");
+            throw new MailboxFullException("nothing was sent to child '" + call.name()
+                    + "': the answers to earlier asynchronous calls wait for"
+                    + " their callbacks and fill distributed-supervisor.mailbox.max-memory. Give callbacks that block"
+                    + " their own executor, for example with thenApplyAsync");
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(name, kind, message, timeout, List.of(), answer, this::callBack);
+        send(call, List.of(), answer, this::callBack);
         return answer;
     }
 
     private void callBack(@Nullable Reply reply, Runnable completion) {
-        long bytes = (reply instanceof Reply.Answer answered ? answered.payload() : Payload.NULL).size();
+        Thrown thrown = reply instanceof Reply.Failed failed ? failed.thrown() : null;
+        long bytes = (reply instanceof Reply.Answer answered ? answered.payload() : Payload.NULL).size()
+                + (thrown == null ? 0 : thrown.size());
         answerBytes.addAndGet(bytes);
         callbacks.execute(() -> {
             answerBytes.addAndGet(-bytes);
@@ -141,26 +186,42 @@ public final class Messenger {
     }
 
     private void send(
-            String name,
-            Envelope.Kind kind,
-            Payload payload,
-            Duration timeout,
+            Call call,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
             BiConsumer<@Nullable Reply, Runnable> completer) {
-        Payload sent = prepared(name, payload);
-        MessageObserver.Sending sending = observe(name, kind, sent);
+        String name = call.name();
+        Payload sent = prepared(name, call.message());
+        Map<String, String> context = merged(call.context(), contextFor(name));
+        MessageObserver.Sending sending = observe(name, call.kind(), sent);
+        // the observer gets every exception of a child as text, whatever the caller gets
+        AtomicReference<@Nullable RuntimeException> asText = new AtomicReference<>();
         if (sending != null) {
-            answer.whenCompleteAsync((value, failure) -> sending.ended(failure), Runnable::run);
+            answer.whenCompleteAsync(
+                    (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
         Pending pending = new Pending(
-                kind,
+                call.kind(),
                 sent,
                 callers,
-                time.nanos() + timeout.toNanos(),
-                headersOf(sending),
-                (reply, failure) -> completer.accept(reply, () -> complete(name, answer, reply, failure)));
+                time.nanos() + call.timeout().toNanos(),
+                merged(headersOf(sending), context),
+                (reply, failure) -> completer.accept(reply, () -> {
+                    if (sending != null && reply instanceof Reply.Failed) {
+                        asText.set(failureOf(name, reply));
+                    }
+                    complete(call, answer, reply, failure);
+                }));
         send(name, pending, sending);
+    }
+
+    private static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
+        if (first.isEmpty() || overriding.isEmpty()) {
+            return first.isEmpty() ? overriding : first;
+        }
+        Map<String, String> all = new HashMap<>(first);
+        all.putAll(overriding);
+        return all;
     }
 
     /**
@@ -193,20 +254,22 @@ public final class Messenger {
     }
 
     private void complete(
-            String name,
+            Call call,
             CompletableFuture<@Nullable Object> answer,
             @Nullable Reply reply,
             @Nullable RuntimeException failure) {
-        if (failure != null) {
-            answer.completeExceptionally(failure);
-        } else if (reply instanceof Reply.Answer answered) {
-            try {
+        try {
+            if (failure != null) {
+                answer.completeExceptionally(failure);
+            } else if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
-            } catch (Throwable e) {
-                answer.completeExceptionally(e);
+            } else if (reply instanceof Reply.Failed failed) {
+                answer.completeExceptionally(calls.reader().read(call.name(), failed, call.declared()));
+            } else {
+                answer.completeExceptionally(failureOf(call.name(), reply));
             }
-        } else {
-            answer.completeExceptionally(failureOf(name, reply));
+        } catch (Throwable e) {
+            answer.completeExceptionally(e);
         }
     }
 
@@ -234,9 +297,11 @@ public final class Messenger {
     /** Sends a message that has no answer. The message is dropped when there is no such child. */
     public void tell(String name, Envelope.Kind kind, Payload message) {
         Payload sent = prepared(name, message);
+        Map<String, String> context = contextFor(name);
         MessageObserver.Sending sending = observe(name, kind, sent);
         long deadline = time.nanos() + CAST_PATIENCE.toNanos();
-        Pending pending = new Pending(kind, sent, List.of(), deadline, headersOf(sending), (reply, failure) -> {
+        Map<String, String> headers = merged(headersOf(sending), context);
+        Pending pending = new Pending(kind, sent, List.of(), deadline, headers, (reply, failure) -> {
             boolean accepted = reply instanceof Reply.Accepted;
             if (!accepted) {
                 dropped(name, reply, failure);

@@ -47,6 +47,11 @@ final class Pending {
         return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, headers);
     }
 
+    /** The estimated number of bytes that this uses in memory. */
+    long size() {
+        return Envelope.sizeOf(payload, headers);
+    }
+
     boolean isDone() {
         return done.get();
     }

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.ChildRef;
-import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Payload;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the method calls of a proxy as messages to a child. */
@@ -40,20 +40,27 @@ public final class TypedChild implements InvocationHandler {
         }
         TypedMethods.Plan plan = methods.planOf(method);
         String name = ref.name();
+        if (plan.way() == TypedMethods.Way.COMPOSE) {
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+        }
         if (plan.way() == TypedMethods.Way.ASYNC) {
-            return plan.answerOf(() -> messenger.callAsync(
-                    name, Envelope.Kind.INVOKE, messenger.payloadOfCall(plan.message(arguments)), timeout));
+            // a Mono may be subscribed on a thread that lacks the context of this one
+            Map<String, String> context = plan.later() == null ? Map.of() : messenger.contextFor(name);
+            return plan.answerOf(() -> messenger.callAsync(new Messenger.Call(
+                    name,
+                    Envelope.Kind.INVOKE,
+                    messenger.payloadOfCall(plan.message(arguments)),
+                    timeout,
+                    plan.exceptions(),
+                    context)));
         }
         Payload call = messenger.payloadOfCall(plan.message(arguments));
         if (plan.way() == TypedMethods.Way.CAST) {
             messenger.tell(name, Envelope.Kind.INVOKE_CAST, call);
             return null;
         }
-        try {
-            return messenger.call(name, Envelope.Kind.INVOKE, call, timeout);
-        } catch (ChildInvocationException e) {
-            throw plan.declared(e);
-        }
+        return messenger.call(
+                new Messenger.Call(name, Envelope.Kind.INVOKE, call, timeout, plan.exceptions(), Map.of()));
     }
 
     private Object ofObject(Method method, @Nullable Object @Nullable [] arguments) {

@@ -1,13 +1,16 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.Cast;
-import io.github.distributedsupervisor.exception.ChildInvocationException;
-import io.github.distributedsupervisor.internal.child.ChildMethods;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.ReturnTypes;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;
 import io.github.distributedsupervisor.spi.LaterAnswer;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +38,10 @@ public final class TypedMethods {
     private final Map<Method, Plan> plans = new HashMap<>();
 
     private TypedMethods(Class<?> type) {
+        ReturnTypes returnTypes = new ReturnTypes(type);
         for (Method method : type.getMethods()) {
             if (!Modifier.isStatic(method.getModifiers())) {
-                plans.put(method, Plan.of(method));
+                plans.put(method, Plan.of(method, returnTypes.of(method)));
             }
         }
     }
@@ -57,59 +62,75 @@ public final class TypedMethods {
     public enum Way {
         CALL,
         ASYNC,
-        CAST
+        CAST,
+        /** The method only combines functions, as {@code Function.andThen} does, so the caller runs it. */
+        COMPOSE
     }
 
     /**
      * How the calls of one method are sent.
      *
+     * @param exceptions those that the caller expects
      * @param later creates the return value of an asynchronous method; null when that is a future
+     * @param obstacle why the method cannot be called; empty when it can
      */
     public record Plan(
             String signature,
             Way way,
             List<Class<?>> exceptions,
-            @Nullable LaterAnswer later) {
+            @Nullable LaterAnswer later,
+            String obstacle) {
 
-        static Plan of(Method method) {
-            Class<?> result = method.getReturnType();
+        static Plan of(Method method, Class<?> result) {
             boolean cast = method.isAnnotationPresent(Cast.class);
             if (cast && result != void.class) {
                 throw new IllegalArgumentException(
                         "@Cast is for void methods only, but " + method + " returns a value");
             }
-            if (MANY.contains(result.getName())) {
-                throw new IllegalArgumentException(
-                        method + " cannot be called: a child answers a call once. Return a List,"
-                                + " or a CompletableFuture or Mono of a List");
+            String obstacle = obstacleOf(method, result);
+            boolean ofJdk = method.getDeclaringClass().getName().startsWith("java.");
+            if (MANY.contains(method.getReturnType().getName()) && !ofJdk) {
+                throw new IllegalArgumentException(obstacle); // early, because the application can change this method
             }
-            boolean future = result == CompletableFuture.class || result == CompletionStage.class;
+            boolean future =
+                    result == CompletableFuture.class || result == CompletionStage.class || result == Future.class;
             LaterAnswer later = LaterAnswers.forType(result);
-            Way way = cast ? Way.CAST : future || later != null ? Way.ASYNC : Way.CALL;
-            return new Plan(ChildMethods.signatureOf(method), way, List.of(method.getExceptionTypes()), later);
+            Way way = composes(method) ? Way.COMPOSE : cast ? Way.CAST : future || later != null ? Way.ASYNC : Way.CALL;
+            List<Class<?>> exceptions = new ArrayList<>(List.of(method.getExceptionTypes()));
+            if (way == Way.ASYNC) {
+                exceptions.add(Exception.class); // a future can fail with any checked exception
+            }
+            return new Plan(ChildMethods.signatureOf(method), way, List.copyOf(exceptions), later, obstacle);
         }
 
-        /** Creates the return value of an asynchronous method. It fails with the exceptions that the method declares. */
+        private static String obstacleOf(Method method, Class<?> result) {
+            if (MANY.contains(result.getName())) {
+                return method + " cannot be called: a child answers a call once. Return a List,"
+                        + " or a CompletableFuture or Mono of a List";
+            }
+            boolean suspends = Arrays.stream(method.getParameterTypes())
+                    .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
+            return suspends
+                    ? method + " cannot be called: it is a suspend function. Let it return a CompletableFuture or a"
+                            + " Mono, and await that in the caller"
+                    : "";
+        }
+
+        private static boolean composes(Method method) {
+            Class<?> owner = method.getDeclaringClass();
+            return method.isDefault()
+                    && (owner == Comparator.class || owner.getPackageName().equals("java.util.function"));
+        }
+
+        /** Creates the return value of an asynchronous method. */
         public Object answerOf(Supplier<CompletableFuture<@Nullable Object>> call) {
-            return later == null ? declaring(call.get()) : later.of(() -> declaring(call.get()));
-        }
-
-        private CompletableFuture<@Nullable Object> declaring(CompletableFuture<@Nullable Object> call) {
-            CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-            call.whenCompleteAsync(
-                    (value, failure) -> {
-                        if (failure == null) {
-                            answer.complete(value);
-                        } else {
-                            answer.completeExceptionally(
-                                    failure instanceof ChildInvocationException thrown ? declared(thrown) : failure);
-                        }
-                    },
-                    Runnable::run);
-            return answer;
+            return later == null ? call.get() : later.of(call);
         }
 
         public @Nullable Object[] message(@Nullable Object @Nullable [] arguments) {
+            if (!obstacle.isEmpty()) {
+                throw new InvalidMessageException(obstacle, null);
+            }
             int count = arguments == null ? 0 : arguments.length;
             @Nullable Object[] message = new @Nullable Object[count + 1];
             message[0] = signature;
@@ -117,49 +138,6 @@ public final class TypedMethods {
                 System.arraycopy(arguments, 0, message, 1, count);
             }
             return message;
-        }
-
-        /**
-         * The exception for the caller. If the method declares an exception class with the name of the child's
-         * exception, a new exception of that class is created. The caller has loaded this class itself, so no class
-         * from the network is instantiated.
-         */
-        public Exception declared(ChildInvocationException failure) {
-            for (Class<?> exception : exceptions) {
-                if (exception.getName().equals(failure.remoteType())) {
-                    Exception made = make(exception, failure);
-                    return made == null ? failure : made;
-                }
-            }
-            return failure;
-        }
-
-        private static @Nullable Exception make(Class<?> type, ChildInvocationException failure) {
-            for (Object[] arguments : List.of(
-                    new Object[] {failure.remoteMessage(), failure},
-                    new Object[] {failure.remoteMessage()},
-                    new Object[0])) {
-                for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-                    if (fits(constructor, arguments) && constructor.trySetAccessible()) {
-                        try {
-                            Exception made = (Exception) constructor.newInstance(arguments);
-                            return made.getCause() == null ? (Exception) made.initCause(failure) : made;
-                        } catch (ReflectiveOperationException | ClassCastException | IllegalStateException e) {
-                            return null; // the caller gets the ChildInvocationException instead
-                        }
-                    }
-                }
-            }
-            return null;
-        }
-
-        private static boolean fits(Constructor<?> constructor, Object[] arguments) {
-            Class<?>[] types = constructor.getParameterTypes();
-            boolean fits = types.length == arguments.length;
-            for (int i = 0; fits && i < types.length; i++) {
-                fits = types[i].isInstance(arguments[i]);
-            }
-            return fits;
         }
     }
 }

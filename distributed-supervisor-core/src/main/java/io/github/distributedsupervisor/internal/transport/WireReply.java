@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ final class WireReply implements RegistrySerialization.Numbered {
             out.writeString(failed.message());
             out.writeString(failed.stack());
             out.writeBoolean(failed.crashed());
+            out.writeBoolean(failed.refused()); // nodes of the first release stop reading before this
+            WireFormat.writeNested(out, failed.thrown(), ThrownFormat::write);
         } else if (r instanceof Reply.Invalid invalid) {
             out.writeByte(INVALID);
             out.writeString(invalid.message());
@@ -79,13 +82,25 @@ final class WireReply implements RegistrySerialization.Numbered {
         return switch (kind) {
             case ACCEPTED -> Reply.Accepted.INSTANCE;
             case ANSWER -> new Reply.Answer(Payload.ofBytes(Objects.requireNonNull(in.readByteArray())));
-            case FAILED -> new Reply.Failed(text(in), text(in), text(in), in.readBoolean());
+            case FAILED -> readFailed(in);
             case INVALID -> new Reply.Invalid(text(in));
             case REFUSED -> new Reply.Refused(Reply.Reason.values()[in.readByte()], in.readString());
             case LOST -> new Reply.Lost(text(in));
             case TOO_LARGE -> new Reply.TooLarge(in.readLong(), in.readLong());
             default -> throw new IOException("unknown kind of reply " + kind);
         };
+    }
+
+    private static Reply readFailed(ObjectDataInput in) throws IOException {
+        String type = text(in);
+        String message = text(in);
+        String stack = text(in);
+        boolean crashed = in.readBoolean();
+        if (((InputStream) in).available() == 0) { // from a node of the first release
+            return new Reply.Failed(type, message, stack, crashed, false, null);
+        }
+        return new Reply.Failed(
+                type, message, stack, crashed, in.readBoolean(), WireFormat.readNested(in, ThrownFormat::read));
     }
 
     private static String text(ObjectDataInput in) throws IOException {

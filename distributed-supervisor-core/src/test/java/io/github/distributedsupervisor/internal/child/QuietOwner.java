@@ -3,9 +3,11 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -72,7 +74,8 @@ public class QuietOwner implements ProcessOwner {
                 fatal,
                 "",
                 null,
-                permit);
+                permit,
+                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()));
     }
 
     /** Gives a process an existing child. */

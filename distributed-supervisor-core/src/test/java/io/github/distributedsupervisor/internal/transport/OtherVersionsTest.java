@@ -13,6 +13,10 @@ import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.ExceptionReader;
+import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.child.Reply;
@@ -20,8 +24,12 @@ import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -157,6 +165,54 @@ class OtherVersionsTest {
     void unreadableReplyMeansOutcomeUnknown() {
         WireReply reply = received(MessagingSerializerHook.REPLY, out -> out.writeByte(NEWER));
         assertThat(reply.reply()).isInstanceOf(Reply.Lost.class);
+    }
+
+    private static Reply.Failed failureOfFirstRelease(Class<?> type, String message) {
+        WireReply reply = received(MessagingSerializerHook.REPLY, out -> {
+            out.writeByte(2);
+            out.writeString(type.getName());
+            out.writeString(message);
+            out.writeString("stack");
+            out.writeBoolean(false);
+        });
+        return (Reply.Failed) reply.reply();
+    }
+
+    @Test
+    void exceptionFromTheFirstReleaseIsCreatedIfItsTextIsEnough() {
+        ExceptionReader reader = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec())
+                .reader();
+        List<Class<?>> declared = List.of(IOException.class, SQLException.class);
+
+        assertThat(reader.read("c", failureOfFirstRelease(IOException.class, "full"), declared))
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessage("full");
+        assertThat(reader.read("c", failureOfFirstRelease(FileNotFoundException.class, "gone"), declared))
+                .isExactlyInstanceOf(FileNotFoundException.class)
+                .hasMessage("gone");
+        assertThat(reader.read("c", failureOfFirstRelease(SQLException.class, "locked"), declared))
+                .isInstanceOf(ChildInvocationException.class)
+                .hasMessageContaining("update that node");
+    }
+
+    /** Also shows that a reply may be longer than what a node reads of it. */
+    @Test
+    void failureBeginsAsInTheFirstRelease() throws IOException {
+        Thrown thrown = new Thrown(List.of(new Thrown.Layer("type", Map.of(), "")), "message", null, null);
+        WireReply sent = new WireReply(new Reply.Failed("type", "message", "stack", false, true, thrown));
+        InternalSerializationService serialization =
+                (InternalSerializationService) Util.getNodeEngine(here).getSerializationService();
+        BufferObjectDataOutput out = serialization.createObjectDataOutput();
+        sent.writeData(out);
+        ObjectDataInput in = serialization.createObjectDataInput(out.toByteArray());
+
+        assertThat(List.<Object>of(in.readByte(), in.readString(), in.readString(), in.readString(), in.readBoolean()))
+                .containsExactly((byte) 2, "type", "message", "stack", false);
+        WireReply longer = received(MessagingSerializerHook.REPLY, to -> {
+            sent.writeData(to);
+            to.writeString("what comes with the next version");
+        });
+        assertThat(longer.reply()).isEqualTo(sent.reply());
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Observes and controls the children of one node. Records their instances in the {@link LifeLog}, and can pause or kill
@@ -75,6 +78,11 @@ public final class NodeWatch implements ChildWatch {
             @Override
             public Set<String> answers() {
                 return maker.answers();
+            }
+
+            @Override
+            public @Nullable ChildFactory factory() {
+                return maker.factory();
             }
 
             @Override
@@ -168,7 +176,7 @@ public final class NodeWatch implements ChildWatch {
         long deadline = System.nanoTime() + patience.toNanos();
         synchronized (lock) {
             mode = Mode.PAUSED;
-            singleThreads.forEach(thread -> thread.execute(this::waitWhileHeld));
+            holdSingleThreads();
             long left = deadline - System.nanoTime();
             while (turns > 0 && left > 0) {
                 lock.wait(1 + left / 1_000_000);
@@ -189,6 +197,16 @@ public final class NodeWatch implements ChildWatch {
         held.forEach(turn -> turn.executor().execute(() -> run(turn)));
     }
 
+    private void holdSingleThreads() {
+        for (Executor thread : singleThreads) {
+            try {
+                thread.execute(this::waitWhileHeld);
+            } catch (RejectedExecutionException e) {
+                // the test has closed the supervisor, so the thread has ended
+            }
+        }
+    }
+
     private void waitWhileHeld() {
         synchronized (lock) {
             while (mode == Mode.PAUSED || mode == Mode.DEAD && !buried) {
@@ -207,7 +225,7 @@ public final class NodeWatch implements ChildWatch {
         synchronized (lock) {
             mode = Mode.DEAD;
             waiting.clear();
-            singleThreads.forEach(thread -> thread.execute(this::waitWhileHeld));
+            holdSingleThreads();
             log.died(node);
         }
     }

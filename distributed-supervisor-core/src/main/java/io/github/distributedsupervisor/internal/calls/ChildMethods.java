@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds and calls the methods of a child that callers may use: those of the interfaces that its class implements,
- * except the interfaces of this library and the JDK. A message names a method by its signature, so the network never
+ * except {@link Child}, {@link Stateful} and those that Spring adds to a proxy. A message names a method by its signature, so the network never
  * decides which class is loaded.
  */
 public final class ChildMethods {
@@ -38,15 +38,16 @@ public final class ChildMethods {
     private ChildMethods(Class<?> type, Map<String, Method> methods) {
         this.type = type;
         this.methods = methods;
+        ReturnTypes returnTypes = new ReturnTypes(type);
         methods.forEach((signature, method) -> {
-            LaterAnswer later = LaterAnswers.forType(method.getReturnType());
+            LaterAnswer later = LaterAnswers.forType(returnTypes.of(method));
             if (later != null) {
                 laterAnswers.put(signature, later);
             }
         });
     }
 
-    static ChildMethods of(Class<?> type) {
+    public static ChildMethods of(Class<?> type) {
         return CACHE.get(type);
     }
 
@@ -54,7 +55,8 @@ public final class ChildMethods {
         for (Class<?> each : type.getInterfaces()) {
             boolean callable = each != Child.class
                     && each != Stateful.class
-                    && !each.getName().startsWith("java.");
+                    && !each.getName().startsWith("org.springframework.aop.")
+                    && !each.getName().startsWith("org.springframework.cglib.");
             if (callable) {
                 for (Method method : each.getDeclaredMethods()) {
                     if (!Modifier.isStatic(method.getModifiers()) && !Modifier.isPrivate(method.getModifiers())) {
@@ -81,8 +83,7 @@ public final class ChildMethods {
      * @param call the signature, then the arguments
      * @throws UncallableException when there is no such method or the arguments do not fit; then nothing was called
      */
-    @Nullable
-    Object invoke(Object child, Object call) throws Throwable {
+    public @Nullable Object invoke(Object child, Object call) throws Throwable {
         if (!(call instanceof Object[] parts) || parts.length == 0 || !(parts[0] instanceof String signature)) {
             throw new UncallableException("the message is not a method call", null);
         }
@@ -91,7 +92,7 @@ public final class ChildMethods {
             throw new UncallableException(
                     type.getName() + " has no method " + signature
                             + " in the interfaces it implements; let the class implement the interface by which you call it,"
-                            + " on all nodes",
+                            + " on all nodes. Only the supervisor calls the methods of Child and Stateful",
                     null);
         }
         try {
@@ -100,6 +101,9 @@ public final class ChildMethods {
             return answer == null || later == null ? answer : later.toStage(answer);
         } catch (InvocationTargetException e) {
             throw e.getCause() == null ? e : e.getCause();
+        } catch (IllegalAccessException e) {
+            throw new UncallableException(
+                    signature + " of " + type.getName() + " is not accessible; open its package: " + e.getMessage(), e);
         } catch (IllegalArgumentException | NullPointerException e) {
             throw new UncallableException(
                     "the arguments do not fit " + signature + " of " + type.getName() + ": " + e.getMessage(), e);

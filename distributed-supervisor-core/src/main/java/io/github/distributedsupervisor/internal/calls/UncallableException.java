@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.calls;
 
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a message calls a method that the child does not have, or when the arguments do not fit. No method was
  * called.
  */
-final class UncallableException extends RuntimeException {
+public final class UncallableException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;

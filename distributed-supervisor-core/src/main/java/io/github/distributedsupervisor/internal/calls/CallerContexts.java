@@ -1,0 +1,107 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries the values of the {@link ContextPropagator}s in the headers of a message. They are encoded also for a child
+ * on the same node, so that it gets the same as one on another.
+ */
+public final class CallerContexts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallerContexts.class);
+    private static final String HEADER = "context:";
+    private static final Runnable NOTHING = () -> {};
+
+    private final List<ContextPropagator> propagators;
+    private final MessageCodec codec;
+    private final SizeLimits limits;
+
+    public CallerContexts(List<ContextPropagator> propagators, MessageCodec codec, SizeLimits limits) {
+        this.propagators = List.copyOf(propagators);
+        this.codec = codec;
+        this.limits = limits;
+    }
+
+    /** The headers for the context of the current thread. */
+    public Map<String, String> capture(String child) {
+        if (propagators.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> headers = new HashMap<>();
+        for (ContextPropagator propagator : propagators) {
+            Object value = propagator.capture();
+            if (value != null) {
+                byte[] bytes = encode(value, propagator.name(), child);
+                headers.put(HEADER + propagator.name(), Base64.getEncoder().encodeToString(bytes));
+            }
+        }
+        return headers;
+    }
+
+    /** The headers of a message without the context, which is not the observer's business. */
+    public static Map<String, String> without(Map<String, String> headers) {
+        if (headers.keySet().stream().noneMatch(name -> name.startsWith(HEADER))) {
+            return headers;
+        }
+        Map<String, String> others = new HashMap<>(headers);
+        others.keySet().removeIf(name -> name.startsWith(HEADER));
+        return others;
+    }
+
+    private byte[] encode(Object value, String name, String child) {
+        String what = "the context '" + name + "' of a message";
+        byte[] bytes;
+        try {
+            bytes = codec.encode(value);
+        } catch (InvalidMessageException e) {
+            throw new InvalidMessageException(what + " to child '" + child + "' cannot be sent: " + e.getMessage(), e);
+        }
+        return limits.checkMessage(what, child, bytes);
+    }
+
+    /**
+     * Gives the current thread the context of a sender.
+     *
+     * @return takes it away again
+     * @throws InvalidMessageException when a value cannot be restored; the thread then has none of them
+     */
+    public Runnable restore(Map<String, String> headers) {
+        if (propagators.isEmpty()) {
+            return NOTHING;
+        }
+        List<Runnable> resets = new ArrayList<>();
+        for (ContextPropagator propagator : propagators) {
+            String text = headers.get(HEADER + propagator.name());
+            try {
+                resets.add(propagator.restore(
+                        text == null ? null : codec.decode(Base64.getDecoder().decode(text))));
+            } catch (Throwable e) {
+                reset(resets);
+                throw new InvalidMessageException(
+                        "the context '" + propagator.name() + "' of the sender cannot be restored: " + e, e);
+            }
+        }
+        return () -> reset(resets);
+    }
+
+    private static void reset(List<Runnable> resets) {
+        for (int i = resets.size() - 1; i >= 0; i--) {
+            try {
+                resets.get(i).run();
+            } catch (RuntimeException e) {
+                LOG.warn("the context of a sender could not be removed from the thread of a child", LogText.of(e));
+            }
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.spi.ExceptionForm;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the exception for the caller of a child that threw one. That is a copy of the child's exception if the caller
+ * expects it, and a {@link ChildInvocationException} otherwise. Runs user code.
+ */
+public final class ExceptionReader {
+
+    private final ExceptionClasses classes;
+    private final MessageCodec codec;
+
+    /** What the child's node says about an exception. */
+    public interface Failure {
+        String type();
+
+        String message();
+
+        String stack();
+
+        boolean crashed();
+
+        boolean refused();
+
+        @Nullable
+        Thrown thrown();
+    }
+
+    public ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
+        this.classes = classes;
+        this.codec = codec;
+    }
+
+    /**
+     * @param declared the exceptions that the called method declares
+     */
+    public Exception read(String child, Failure failed, List<Class<?>> declared) {
+        Thrown thrown = failed.thrown() != null ? failed.thrown() : fromText(failed, declared);
+        Copying copying = new Copying(declared);
+        Exception copy = copying.nearest(thrown, type -> isExpected(type, failed, declared));
+        ChildInvocationException text = new ChildInvocationException(
+                child, failed.type(), failed.message(), failed.stack(), failed.crashed(), copying.advice());
+        if (copy != null) {
+            return attach(text, copy);
+        }
+        Exception answer = failed.crashed()
+                ? null
+                : new Copying(declared).nearest(thrown, type -> type.getName().equals(failed.type()));
+        return answer == null ? text : attach(answer, text);
+    }
+
+    /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */
+    private static boolean isExpected(Class<?> type, Failure failed, List<Class<?>> declared) {
+        if (type.isAssignableFrom(ChildInvocationException.class)
+                && !type.getName().equals(failed.type())) {
+            return false; // the same catch clauses apply to the text, which says more
+        }
+        if (!RuntimeException.class.isAssignableFrom(type)) {
+            return declared.stream().anyMatch(each -> each.isAssignableFrom(type));
+        }
+        return failed.refused()
+                || declared.stream()
+                        .anyMatch(each -> RuntimeException.class.isAssignableFrom(each) && each.isAssignableFrom(type));
+    }
+
+    /** Nodes of the first release send only text. That is enough for a class without fields. */
+    private Thrown fromText(Failure failed, List<Class<?>> declared) {
+        List<Thrown.Layer> layers = new ArrayList<>();
+        Class<?> type = Objects.requireNonNullElse(classes.find(failed.type(), declared), Throwable.class);
+        for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+            boolean complete = ExceptionClasses.fieldsOf(each).isEmpty();
+            String problem = "the child's node has not sent its fields; update that node";
+            layers.add(new Thrown.Layer(each.getName(), Map.of(), complete ? "" : problem));
+        }
+        return new Thrown(layers, failed.message(), failed.message(), null);
+    }
+
+    /** Makes one exception the cause of another, or adds it as suppressed if that has its own idea of a cause. */
+    private static Exception attach(Throwable inner, Exception outer) {
+        try {
+            if (outer.getCause() == null && !overrides(outer.getClass(), "getCause")) {
+                outer.initCause(inner);
+                return outer;
+            }
+        } catch (IllegalStateException e) {
+            // a constructor has set the cause to null
+        }
+        outer.addSuppressed(inner);
+        return outer;
+    }
+
+    private static boolean overrides(Class<?> type, String method) {
+        try {
+            return type.getMethod(method).getDeclaringClass() != Throwable.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(method, e);
+        }
+    }
+
+    /** One attempt to copy an exception. Remembers why its own class could not be used. */
+    private final class Copying {
+
+        private final List<Class<?>> declared;
+        private String problem = "";
+        private boolean expected;
+
+        Copying(List<Class<?>> declared) {
+            this.declared = declared;
+        }
+
+        /** A copy of the exception's class, or of the nearest superclass that is possible. Null when none is. */
+        @Nullable
+        Exception nearest(Thrown thrown, Predicate<Class<?>> wanted) {
+            for (Thrown.Layer layer : thrown.layers()) {
+                Class<?> type = classes.find(layer.type(), declared);
+                if (type == null) {
+                    note("the caller's node lacks the class, or distributed-supervisor.message-packages does not"
+                            + " allow it");
+                } else if (wanted.test(type)) {
+                    expected = true;
+                    try {
+                        return copy(type, layer, thrown);
+                    } catch (Incomplete e) {
+                        note(String.valueOf(e.getMessage()));
+                    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+                        note(e.toString());
+                    }
+                }
+            }
+            return null;
+        }
+
+        private void note(String newProblem) {
+            problem = problem.isEmpty() ? newProblem : problem;
+        }
+
+        String advice() {
+            return expected && !problem.isEmpty() ? "The caller cannot get this exception itself: " + problem : "";
+        }
+
+        private Exception copy(Class<?> type, Thrown.Layer layer, Thrown thrown)
+                throws ReflectiveOperationException, Incomplete {
+            ExceptionForm<?> form = classes.formOf(layer.type());
+            byte[] description = layer.values().get(Thrown.Layer.FORM);
+            Exception copy = form != null && description != null
+                    ? form.recreate(thrown.message(), codec.decode(description))
+                    : byFields(type, thrown);
+            Thrown cause = thrown.cause();
+            if (cause != null) {
+                Exception ofCause = new Copying(declared).nearest(cause, any -> true);
+                try {
+                    copy.initCause(ofCause != null ? ofCause : new Throwable(cause.message()));
+                } catch (IllegalStateException e) {
+                    // the form has set a cause
+                }
+            }
+            if (form == null && !Objects.equals(copy.getMessage(), thrown.message())) {
+                throw new Incomplete("its message depends on more than its fields");
+            }
+            return copy;
+        }
+
+        private Exception byFields(Class<?> type, Thrown thrown) throws ReflectiveOperationException, Incomplete {
+            if (Modifier.isAbstract(type.getModifiers())) {
+                throw new Incomplete(type.getName() + " is abstract");
+            }
+            String message = overrides(type, "getMessage") ? thrown.innerMessage() : thrown.message();
+            @Nullable Object[] arguments = {message};
+            for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+                byte[] encoded = valuesOf(each, thrown).get(Thrown.Layer.ARGUMENTS);
+                JdkException known = JdkException.of(each);
+                if (known != null) {
+                    arguments = (Object[]) Objects.requireNonNull(codec.decode(Objects.requireNonNull(encoded)));
+                    arguments[0] = known.takesMessage() ? message : arguments[0];
+                }
+            }
+            Exception copy = ExceptionClasses.create(type, arguments);
+            for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+                for (Field field : ExceptionClasses.fieldsOf(each)) {
+                    byte[] value = valuesOf(each, thrown).get(field.getName());
+                    if (value != null) { // as in a message, another version of the class may lack a field
+                        field.setAccessible(true);
+                        field.set(copy, codec.decode(value));
+                    }
+                }
+            }
+            return copy;
+        }
+
+        private Map<String, byte[]> valuesOf(Class<?> type, Thrown thrown) throws Incomplete {
+            Thrown.Layer layer = thrown.layers().stream()
+                    .filter(each -> each.type().equals(type.getName()))
+                    .findFirst()
+                    .orElseThrow(() -> new Incomplete("it does not extend " + type.getName() + " on the child's node"));
+            if (!layer.problem().isEmpty()) {
+                throw new Incomplete(layer.problem());
+            }
+            return layer.values();
+        }
+    }
+
+    /** A copy would differ from the original. */
+    private static final class Incomplete extends Exception {
+
+        Incomplete(String why) {
+            super(why, null, false, false);
+        }
+    }
+}
