@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import io.github.distributedsupervisor.ChildInfo;
+import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.test.internal.witness.Life;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
 import java.util.ArrayList;
@@ -54,6 +55,13 @@ final class Settlement {
         return sides;
     }
 
+    /** A member whose supervisor has drained for good, or is closed, is no node of the supervisor any more. */
+    private static List<ClusterNode> takingPart(List<ClusterNode> side) {
+        return side.stream()
+                .filter(node -> node.supervisor().nodes().stream().anyMatch(SupervisorNode::local))
+                .toList();
+    }
+
     private static Optional<String> apart(List<ClusterNode> side) {
         Set<String> wanted = side.stream().map(ClusterNode::memberId).collect(Collectors.toSet());
         for (ClusterNode node : side) {
@@ -64,38 +72,57 @@ final class Settlement {
             if (!seen.equals(wanted)) {
                 return Optional.of("node " + node.index() + " sees " + seen.size() + " members, not " + wanted.size());
             }
-            if (node.supervisor().nodes().size() != wanted.size()) {
-                return Optional.of("the supervisor of node " + node.index() + " sees "
-                        + node.supervisor().nodes().size() + " nodes, not " + wanted.size());
+        }
+        List<ClusterNode> takingPart = takingPart(side);
+        for (ClusterNode node : takingPart) {
+            int seen = node.supervisor().nodes().size();
+            if (seen != takingPart.size()) {
+                return Optional.of("the supervisor of node " + node.index() + " sees " + seen + " nodes, not "
+                        + takingPart.size());
             }
         }
         return Optional.empty();
     }
 
     /**
-     * Checks that all members own partitions and that all backups are complete. Otherwise records are lost if a node
-     * dies now.
+     * Checks that all members own partitions, except those that have given them up, and that all backups are complete.
+     * Otherwise records are lost if a node dies now.
      */
     private static Optional<String> unsafe(List<ClusterNode> side) {
-        PartitionService partitions = side.get(0).hazelcast().getPartitionService();
+        List<ClusterNode> holders = side.stream()
+                .filter(node -> !node.hazelcast().getCluster().getLocalMember().isLiteMember())
+                .toList();
+        if (holders.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionService partitions = holders.get(0).hazelcast().getPartitionService();
         Set<String> owners = partitions.getPartitions().stream()
                 .map(Partition::getOwner)
                 .filter(Objects::nonNull)
                 .map(member -> member.getUuid().toString())
                 .collect(Collectors.toSet());
-        return owners.size() == side.size() && partitions.isClusterSafe()
+        return owners.size() == holders.size() && partitions.isClusterSafe()
                 ? Optional.empty()
-                : Optional.of("the partitions are not spread over " + side.size() + " members yet");
+                : Optional.of("the partitions are not spread over " + holders.size() + " members yet");
     }
 
     private Optional<String> wrong(List<ClusterNode> side) {
-        Map<String, ChildInfo> records = side.get(0).supervisor().children();
         List<Life> lives = log.living().stream()
                 .filter(life -> side.stream().anyMatch(node -> node.index() == life.node()))
                 .toList();
-        if (side.size() < side.get(0).supervisor().operations().local().lease().needed()) {
+        List<ClusterNode> takingPart = takingPart(side);
+        if (takingPart.isEmpty()
+                || takingPart.size()
+                        < takingPart
+                                .get(0)
+                                .supervisor()
+                                .operations()
+                                .local()
+                                .lease()
+                                .needed()) {
             return lives.stream().findFirst().map(life -> "a child runs although there are too few nodes: " + life);
         }
+        Map<String, ChildInfo> records = takingPart.get(0).supervisor().children();
         for (ChildInfo info : records.values()) {
             Optional<String> found = wrong(info, side, lives);
             if (found.isPresent()) {

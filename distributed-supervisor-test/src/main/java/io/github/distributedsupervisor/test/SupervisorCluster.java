@@ -300,7 +300,8 @@ public final class SupervisorCluster implements AutoCloseable {
      * Waits until the cluster has settled: all nodes that can reach each other form one cluster, and the running
      * children match the records. Each child that should run has exactly one instance, on the node that is in its
      * record. Children that wait for a restart or for a node, sleep, or are in quarantine have none. During a
-     * partition, this applies to each side. Paused nodes are ignored.
+     * partition, this applies to each side. Paused nodes are ignored. A node whose supervisor has drained or is closed
+     * is only a member of Hazelcast.
      *
      * @throws AssertionError when this takes longer than a minute. The message says what has not settled
      */
