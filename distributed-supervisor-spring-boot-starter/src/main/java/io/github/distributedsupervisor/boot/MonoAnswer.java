@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot;
 
+import io.github.distributedsupervisor.boot.internal.ReactorUser;
 import io.github.distributedsupervisor.spi.LaterAnswer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Mono;
 
 /** Lets methods in the interface of a child return a {@code Mono}. Each subscription sends one message to the child. */
 public final class MonoAnswer implements LaterAnswer {
@@ -20,11 +20,11 @@ public final class MonoAnswer implements LaterAnswer {
 
     @Override
     public Object of(Supplier<CompletableFuture<@Nullable Object>> call) {
-        return Mono.fromFuture(call);
+        return ReactorUser.calling(call);
     }
 
     @Override
     public CompletionStage<?> toStage(Object answer) {
-        return ((Mono<?>) answer).toFuture();
+        return ReactorUser.subscribe(answer);
     }
 }

@@ -47,7 +47,7 @@ final class ChildRuntimeHints implements BeanFactoryInitializationAotProcessor {
     private static void keep(Class<?> child, RuntimeHints hints) {
         hints.reflection().registerType(child, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
         for (Class<?> type : ClassUtils.getAllInterfacesForClass(child)) {
-            if (type != Child.class && type != Stateful.class && !type.getName().startsWith("java.")) {
+            if (type != Child.class && type != Stateful.class) {
                 hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
                 hints.proxies().registerJdkProxy(type);
             }

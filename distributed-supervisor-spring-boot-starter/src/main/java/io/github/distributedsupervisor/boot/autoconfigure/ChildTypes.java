@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.SupervisedChild;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,9 @@ final class ChildTypes {
     }
 
     void registerWith(DistributedSupervisorBuilder builder) {
+        Map<String, Class<?>> classes = new HashMap<>();
+        byType.values().forEach(entry -> classes.put(entry.childClass().getName(), entry.childClass()));
+        RefusalForms.registerWith(builder, classes);
         byType.forEach((type, entry) -> {
             builder.childType(type, entry.factory());
             builder.messagePackage(entry.childClass().getPackageName());

@@ -2,10 +2,15 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.AotDetector;
@@ -15,6 +20,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.beans.factory.support.SimpleInstantiationStrategy;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Creates children of a class with the bean factory. The constructor or the prototype {@code @Bean} method takes the
@@ -23,10 +29,17 @@ import org.springframework.util.ReflectionUtils;
  */
 final class SpringChildFactory implements ChildFactory {
 
+    private static final ThreadLocal<String> CREATING = new ThreadLocal<>();
+
     private final ConfigurableListableBeanFactory beanFactory;
     private final String beanName;
     private final ChildParameters parameters;
     private final ChildCreators creators;
+
+    private final SingletonSupplier<List<ChildFeature>> features;
+
+    /** What ends with each instance to which a feature applies. */
+    private final Map<Child, List<Runnable>> attached = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * Injects fields and setters in an application that was compiled ahead of time; null in any other. The generated
@@ -39,6 +52,8 @@ final class SpringChildFactory implements ChildFactory {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
         this.parameters = new ChildParameters(beanFactory, beanName);
+        this.features = SingletonSupplier.of(() -> List.copyOf(
+                beanFactory.getBeansOfType(ChildFeature.class, false, false).values()));
         Method method = beanMethod(beanFactory, beanName);
         this.creators = method == null
                 ? ChildCreators.constructorsOf(childClass, parameters::isBean)
@@ -69,6 +84,22 @@ final class SpringChildFactory implements ChildFactory {
 
     @Override
     public Child create(List<@Nullable Object> arguments) {
+        CREATING.set(beanName);
+        try {
+            Child child = createBean(arguments);
+            ChildProxy.fit(child);
+            return child;
+        } finally {
+            CREATING.remove();
+        }
+    }
+
+    /** Whether this thread is creating a bean of this name for a supervisor. */
+    static boolean isCreating(String beanName) {
+        return beanName.equals(CREATING.get());
+    }
+
+    private Child createBean(List<@Nullable Object> arguments) {
         ChildCreators.Choice choice = creators.choose(arguments);
         @Nullable Object[] all = parameters.fill(choice, arguments);
         Object bean;
@@ -106,7 +137,31 @@ final class SpringChildFactory implements ChildFactory {
     }
 
     @Override
+    public Class<?> classOf(Child child) {
+        return AopProxyUtils.ultimateTargetClass(child);
+    }
+
+    @Override
+    public void attach(Child child, ChildMailbox mailbox) {
+        for (ChildFeature feature : features.obtain()) {
+            Runnable end = feature.attach(beanName, child, mailbox);
+            if (end != null) {
+                attached.computeIfAbsent(child, any -> new ArrayList<>(2)).add(end);
+            }
+        }
+    }
+
+    @Override
+    public boolean isRefusal(Child child, Throwable failure) {
+        return ChildProxy.isRefusal(child, failure);
+    }
+
+    @Override
     public void destroy(Child child) {
+        List<Runnable> ends = attached.remove(child);
+        if (ends != null) {
+            ends.forEach(Runnable::run);
+        }
         Object target = AopProxyUtils.getSingletonTarget(child);
         beanFactory.destroyBean(beanName, target != null ? target : child);
     }

@@ -1,0 +1,82 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Applies the properties {@code answers} and {@code propagate} to the builders of the supervisors. */
+final class CallSettings {
+
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final List<Runnable> checks = new ArrayList<>();
+
+    CallSettings(ConfigurableListableBeanFactory beanFactory) {
+        this.beanFactory = beanFactory;
+    }
+
+    void apply(DistributedSupervisorBuilder builder, List<String> answers, List<String> propagate) {
+        answers.stream().filter(StringUtils::hasText).forEach(name -> builder.answers(exceptionOf(name.strip())));
+        propagate.stream().filter(StringUtils::hasText).forEach(name -> builder.propagate(propagatorOf(name.strip())));
+    }
+
+    /** Fails for a name that is still unknown. Called when all beans exist, because they may register accessors. */
+    void check() {
+        checks.forEach(Runnable::run);
+    }
+
+    private Class<? extends RuntimeException> exceptionOf(String name) {
+        try {
+            return ClassUtils.forName(name, beanFactory.getBeanClassLoader()).asSubclass(RuntimeException.class);
+        } catch (ClassNotFoundException | ClassCastException | LinkageError e) {
+            throw new InvalidSupervisorSetupException(
+                    "distributed-supervisor.answers contains '" + name + "', which is "
+                            + (e instanceof ClassCastException
+                                    ? "no RuntimeException."
+                                    : "no class of the application."),
+                    "List subclasses of RuntimeException with their packages, such as"
+                            + " java.lang.IllegalArgumentException. Checked exceptions are always answers.",
+                    e);
+        }
+    }
+
+    private ContextPropagator propagatorOf(String name) {
+        if (name.equalsIgnoreCase(MdcPropagator.NAME)) {
+            return new MdcPropagator();
+        }
+        if (name.equalsIgnoreCase(SecurityPropagator.NAME)) {
+            require(name, "org.springframework.security.core.Authentication", "Spring Security");
+            return Security.of(beanFactory);
+        }
+        require(name, "io.micrometer.context.ContextRegistry", "io.micrometer:context-propagation");
+        AccessorPropagator propagator = new AccessorPropagator(name, beanFactory);
+        checks.add(propagator::check);
+        return propagator;
+    }
+
+    private void require(String name, String className, String library) {
+        if (!ClassUtils.isPresent(className, beanFactory.getBeanClassLoader())) {
+            throw new InvalidSupervisorSetupException(
+                    "distributed-supervisor.propagate contains '" + name + "', which needs " + library + ".",
+                    "Add that dependency, or correct the property: it takes 'security', 'mdc' and the keys of"
+                            + " Micrometer's ThreadLocalAccessors.");
+        }
+    }
+
+    /** Loaded only with Spring Security. */
+    private static final class Security {
+
+        static ContextPropagator of(ConfigurableListableBeanFactory beanFactory) {
+            return new SecurityPropagator(SingletonSupplier.of(() -> beanFactory
+                    .getBeanProvider(SecurityContextHolderStrategy.class)
+                    .getIfUnique(SecurityContextHolder::getContextHolderStrategy)));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
+
+/** Lets Spring's scheduled methods and event listeners work on children. */
+@AutoConfiguration(after = SupervisorAutoConfiguration.class)
+@ConditionalOnBean(SupervisorFactory.class)
+class ChildFeaturesAutoConfiguration {
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ChildListeners supervisedChildListeners(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildListeners(beanFactory);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ChildSchedulingBypass supervisedChildSchedulingBypass(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildSchedulingBypass(beanFactory);
+    }
+
+    @Bean
+    ChildSchedules supervisedChildSchedules(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildSchedules(beanFactory);
+    }
+
+    @Bean
+    ChildMethodWarnings supervisedChildMethodWarnings(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildMethodWarnings(beanFactory);
+    }
+}

@@ -1,0 +1,120 @@
+package io.github.distributedsupervisor.boot.internal;
+
+import io.github.distributedsupervisor.spi.ContextPropagator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.authentication.AuthenticationTrustResolver;
+import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
+import org.springframework.security.authentication.RememberMeAuthenticationToken;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+
+/**
+ * Carries the user of Spring Security: the name, the authorities, and how the user has logged in. The principal, the
+ * credentials and the details stay with the caller, because any of them can contain a password or a token.
+ */
+public final class SecurityPropagator implements ContextPropagator {
+
+    public static final String NAME = "security";
+
+    /** The user in the Reactor context of the subscriber that sends a message on this thread. */
+    static final ThreadLocal<Authentication> OF_SUBSCRIBER = new ThreadLocal<>();
+
+    /** The user of the message that a child handles on this thread. */
+    static final ThreadLocal<Authentication> OF_MESSAGE = new ThreadLocal<>();
+
+    private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
+
+    private final Supplier<SecurityContextHolderStrategy> holder;
+
+    private enum Login {
+        FULL,
+        REMEMBERED,
+        ANONYMOUS,
+        NONE
+    }
+
+    public SecurityPropagator(Supplier<SecurityContextHolderStrategy> holder) {
+        this.holder = holder;
+        ReactorUser.enable();
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /** Returns texts: the kind of login, whether the principal is a {@link UserDetails}, the name, the authorities. */
+    @Override
+    public @Nullable Object capture() {
+        Authentication ofSubscriber = OF_SUBSCRIBER.get();
+        Authentication user =
+                ofSubscriber != null ? ofSubscriber : holder.get().getContext().getAuthentication();
+        if (user == null) {
+            return null;
+        }
+        List<String> texts = new ArrayList<>();
+        texts.add(loginOf(user).name());
+        texts.add(String.valueOf(user.getPrincipal() instanceof UserDetails));
+        texts.add(Objects.toString(user.getName(), ""));
+        user.getAuthorities().stream()
+                .map(GrantedAuthority::getAuthority)
+                .filter(Objects::nonNull)
+                .forEach(texts::add);
+        return texts;
+    }
+
+    private static Login loginOf(Authentication user) {
+        if (!user.isAuthenticated()) {
+            return Login.NONE;
+        }
+        if (TRUST.isAnonymous(user)) {
+            return Login.ANONYMOUS;
+        }
+        return TRUST.isRememberMe(user) ? Login.REMEMBERED : Login.FULL;
+    }
+
+    @Override
+    public Runnable restore(@Nullable Object value) {
+        SecurityContextHolderStrategy strategy = holder.get();
+        SecurityContext context = strategy.createEmptyContext();
+        if (value != null) {
+            Authentication user =
+                    userOf(((List<?>) value).stream().map(String.class::cast).toList());
+            context.setAuthentication(user);
+            OF_MESSAGE.set(user);
+        }
+        strategy.setContext(context);
+        return () -> {
+            OF_MESSAGE.remove();
+            strategy.clearContext();
+        };
+    }
+
+    private static Authentication userOf(List<String> texts) {
+        String name = texts.get(2);
+        List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(texts.subList(3, texts.size()));
+        Object principal = name;
+        if (Boolean.parseBoolean(texts.get(1))) {
+            User details = new User(name, "", authorities);
+            details.eraseCredentials();
+            principal = details;
+        }
+        return switch (Login.valueOf(texts.get(0))) {
+            case FULL -> UsernamePasswordAuthenticationToken.authenticated(principal, null, authorities);
+            case REMEMBERED -> new RememberMeAuthenticationToken(NAME, principal, authorities);
+            case ANONYMOUS -> new AnonymousAuthenticationToken(NAME, principal, authorities);
+            case NONE -> UsernamePasswordAuthenticationToken.unauthenticated(principal, null);
+        };
+    }
+}
