@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -63,7 +64,9 @@ class ReadmeTest {
             DistributedSupervisor remaining = one.getBean(DistributedSupervisor.class);
             await().until(() -> remaining.nodes().size() == 1);
             RoomApplication.Room room = remaining.child("room-1", RoomApplication.Room.class);
-            assertThat(room.join("ann")).isEqualTo(3);
+            assertThat(room.join("bob")).isEqualTo(3);
+            assertThatIllegalArgumentException().isThrownBy(() -> room.join("")).withMessage("a user needs a name");
+            assertThat(room.join("ann")).isEqualTo(4);
         }
     }
 

@@ -20,14 +20,17 @@ class RoomApplication {
     }
 
     interface Room {
-        int join(String user);
+        int join(String user) throws IllegalArgumentException;
     }
 
-    @SupervisedChild("room") // constructors take beans and the arguments of the spec
+    @SupervisedChild(value = "room", answers = IllegalArgumentException.class) // other unchecked ones are crashes
     static class RoomChild implements Room, Child, Stateful<TreeSet<String>> {
         private final TreeSet<String> users = new TreeSet<>();
 
         public int join(String user) { // one call at a time, on one node of the cluster
+            if (user.isBlank()) {
+                throw new IllegalArgumentException("a user needs a name");
+            }
             users.add(user);
             return users.size();
         }
