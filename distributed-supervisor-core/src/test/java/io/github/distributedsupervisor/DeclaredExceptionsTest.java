@@ -18,8 +18,10 @@ import java.text.ParseException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -92,6 +94,19 @@ class DeclaredExceptionsTest {
         final Path path = Path.of("shelf");
     }
 
+    /** Has fields whose classes are not allowed in messages. */
+    static final class Stuck extends ShopException {
+        final TimeUnit unit = TimeUnit.DAYS;
+        final transient Thread thread = Thread.currentThread();
+        final IOException reason;
+
+        Stuck(IOException reason) {
+            super("stuck");
+            initCause(reason);
+            this.reason = reason;
+        }
+    }
+
     private static final Map<String, Supplier<Exception>> SAME = Map.ofEntries(
             Map.entry("subclass of the JDK", () -> new FileNotFoundException("prices.csv")),
             Map.entry("no message", IOException::new),
@@ -106,6 +121,7 @@ class DeclaredExceptionsTest {
             Map.entry("no text constructor", () -> new TooFew(3)),
             Map.entry("builds its message", () -> new UnknownSku("A7")),
             Map.entry("overrides its message", () -> new Late(LocalDate.of(2030, 1, 2), List.of(new Line("A7", 2)))),
+            Map.entry("enum, cause and transient", () -> new Stuck(new IOException("full"))),
             Map.entry("cause", () -> new IOException("no order", new UnknownSku("A7"))));
 
     private static final Map<String, Supplier<Exception>> OTHERS = Map.of(
@@ -156,7 +172,8 @@ class DeclaredExceptionsTest {
         }
 
         private static Exception exception(String problem) {
-            return SAME.getOrDefault(problem, OTHERS.get(problem)).get();
+            return Objects.requireNonNull(SAME.getOrDefault(problem, OTHERS.get(problem)))
+                    .get();
         }
     }
 
@@ -200,7 +217,7 @@ class DeclaredExceptionsTest {
         assertSame(catchThrowable(() -> shop.anything(problem)), plain);
         Throwable later = catchThrowable(() -> shop.orderLater(problem).get());
         assertThat(later).isInstanceOf(ExecutionException.class);
-        assertSame(later.getCause(), plain);
+        assertSame(Objects.requireNonNull(later.getCause()), plain);
     }
 
     private static void assertSame(Throwable arrived, Throwable plain) {
@@ -208,7 +225,7 @@ class DeclaredExceptionsTest {
         assertThat(arrived.getMessage()).isEqualTo(plain.getMessage());
         assertThat(fieldsOf(arrived)).isEqualTo(fieldsOf(plain));
         if (plain.getCause() != null) {
-            assertSame(arrived.getCause(), plain.getCause());
+            assertSame(Objects.requireNonNull(arrived.getCause()), plain.getCause());
         }
     }
 
@@ -219,6 +236,8 @@ class DeclaredExceptionsTest {
             return List.of(e.sku);
         } else if (thrown instanceof Late e) {
             return List.of(e.until, e.lines);
+        } else if (thrown instanceof Stuck e) {
+            return List.of(e.unit, e.reason.toString());
         } else if (thrown instanceof SQLException e) {
             return List.of(e.getSQLState(), e.getErrorCode(), e instanceof Locked locked ? locked.table : "");
         } else if (thrown instanceof NoSuchFileException e) {

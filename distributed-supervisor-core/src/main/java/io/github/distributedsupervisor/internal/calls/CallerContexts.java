@@ -21,7 +21,6 @@ public final class CallerContexts {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallerContexts.class);
     private static final String HEADER = "context:";
-    private static final Runnable NOTHING = () -> {};
 
     private final List<ContextPropagator> propagators;
     private final MessageCodec codec;
@@ -78,7 +77,7 @@ public final class CallerContexts {
      */
     public Runnable restore(Map<String, String> headers) {
         if (propagators.isEmpty()) {
-            return NOTHING;
+            return () -> {};
         }
         List<Runnable> resets = new ArrayList<>();
         for (ContextPropagator propagator : propagators) {

@@ -30,6 +30,8 @@ public final class ExceptionClasses {
     private final Map<String, ExceptionForm<?>> forms;
 
     /**
+     * Creates the list of a supervisor.
+     *
      * @param packages the packages that are allowed in messages
      * @param forms by the names of their classes
      */

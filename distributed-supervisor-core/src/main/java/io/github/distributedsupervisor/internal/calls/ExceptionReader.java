@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +44,8 @@ public final class ExceptionReader {
     }
 
     /**
+     * Creates the exception for a caller.
+     *
      * @param declared the exceptions that the called method declares
      */
     public Exception read(String child, Failure failed, List<Class<?>> declared) {
@@ -153,14 +156,13 @@ public final class ExceptionReader {
                 throws ReflectiveOperationException, Incomplete {
             ExceptionForm<?> form = classes.formOf(layer.type());
             byte[] description = layer.values().get(Thrown.Layer.FORM);
+            Throwable cause = causeOf(thrown);
             Exception copy = form != null && description != null
                     ? form.recreate(thrown.message(), codec.decode(description))
-                    : byFields(type, thrown);
-            Thrown cause = thrown.cause();
+                    : byFields(type, thrown, cause);
             if (cause != null) {
-                Exception ofCause = new Copying(declared).nearest(cause, any -> true);
                 try {
-                    copy.initCause(ofCause != null ? ofCause : new Throwable(cause.message()));
+                    copy.initCause(cause);
                 } catch (IllegalStateException e) {
                     // the form has set a cause
                 }
@@ -171,7 +173,17 @@ public final class ExceptionReader {
             return copy;
         }
 
-        private Exception byFields(Class<?> type, Thrown thrown) throws ReflectiveOperationException, Incomplete {
+        private @Nullable Throwable causeOf(Thrown thrown) {
+            Thrown cause = thrown.cause();
+            if (cause == null) {
+                return null;
+            }
+            Exception copy = new Copying(declared).nearest(cause, any -> true);
+            return copy != null ? copy : new Throwable(cause.message());
+        }
+
+        private Exception byFields(Class<?> type, Thrown thrown, @Nullable Throwable cause)
+                throws ReflectiveOperationException, Incomplete {
             if (Modifier.isAbstract(type.getModifiers())) {
                 throw new Incomplete(type.getName() + " is abstract");
             }
@@ -187,15 +199,28 @@ public final class ExceptionReader {
             }
             Exception copy = ExceptionClasses.create(type, arguments);
             for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+                Map<String, byte[]> values = valuesOf(each, thrown);
                 for (Field field : ExceptionClasses.fieldsOf(each)) {
-                    byte[] value = valuesOf(each, thrown).get(field.getName());
-                    if (value != null) { // as in a message, another version of the class may lack a field
+                    byte[] value = values.get(field.getName());
+                    // as in a message, another version of the class may lack a field
+                    if (value != null || values.containsKey(field.getName() + Thrown.Layer.IS_CAUSE)) {
                         field.setAccessible(true);
-                        field.set(copy, codec.decode(value));
+                        field.set(copy, value == null ? cause : valueOf(field, value));
                     }
                 }
             }
             return copy;
+        }
+
+        private @Nullable Object valueOf(Field field, byte[] encoded) throws Incomplete {
+            Object value = codec.decode(encoded);
+            if (value == null || !field.getType().isEnum()) {
+                return value;
+            }
+            return Arrays.stream(field.getType().getEnumConstants())
+                    .filter(constant -> ((Enum<?>) constant).name().equals(value))
+                    .findFirst()
+                    .orElseThrow(() -> new Incomplete(field.getType().getName() + " has no constant " + value));
         }
 
         private Map<String, byte[]> valuesOf(Class<?> type, Thrown thrown) throws Incomplete {

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +86,7 @@ public final class ExceptionWriter {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private Thrown.Layer layerOf(Class<?> type, Throwable failure) {
         Map<String, byte[]> values = new HashMap<>();
         ExceptionForm<?> form = classes.formOf(type.getName());
@@ -100,11 +102,23 @@ public final class ExceptionWriter {
             String problem = "its field '" + field.getName() + "' cannot be ";
             try {
                 field.trySetAccessible();
-                values.put(field.getName(), encode(field.get(failure)));
+                Object value = field.get(failure);
+                if (value != null && value == failure.getCause()) {
+                    values.put(field.getName() + Thrown.Layer.IS_CAUSE, new byte[0]);
+                } else { // the class of an enum is known from the field, so it need not be allowed
+                    values.put(
+                            field.getName(),
+                            encode(
+                                    field.getType().isEnum() && value instanceof Enum<?> constant
+                                            ? constant.name()
+                                            : value));
+                }
             } catch (IllegalAccessException e) {
                 return new Thrown.Layer(type.getName(), values, problem + "read");
             } catch (InvalidMessageException e) {
-                return new Thrown.Layer(type.getName(), values, problem + "sent: " + e.getMessage());
+                if (!Modifier.isTransient(field.getModifiers())) {
+                    return new Thrown.Layer(type.getName(), values, problem + "sent: " + e.getMessage());
+                }
             }
         }
         return new Thrown.Layer(type.getName(), values, "");

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.calls;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,7 +32,8 @@ public final class ReturnTypes {
 
     public Class<?> of(Method method) {
         Type type = declarationOf(method).getGenericReturnType();
-        while (type instanceof TypeVariable<?> && arguments.containsKey(type)) {
+        // counted, because an inner class that extends its outer class maps a variable to itself
+        for (int left = arguments.size(); left > 0 && arguments.containsKey(type); left--) {
             type = arguments.get(type);
         }
         if (type instanceof ParameterizedType generic) {

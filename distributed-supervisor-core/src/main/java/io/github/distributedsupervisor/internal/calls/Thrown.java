@@ -35,6 +35,9 @@ public record Thrown(
 
         /** The name of the value that {@link JdkException} has written. */
         static final String ARGUMENTS = ".arguments";
+
+        /** Follows the name of a field that refers to the cause of the exception. */
+        static final String IS_CAUSE = ".cause";
     }
 
     /** The estimated number of bytes, with the causes. */
