@@ -37,6 +37,8 @@ final class ChildInvocations {
     }
 
     /**
+     * Calls a method through the proxy of the child, if it has one.
+     *
      * @param results gets each value that the method produces
      * @return completes when the work has ended; null if it has already
      */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Stateful;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -32,6 +33,14 @@ final class ChildMethodWarnings implements SmartInitializingSingleton {
     @Override
     public void afterSingletonsInstantiated() {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
+            String name = ChildSpec.typeOf(entry.childClass());
+            if (name.contains("${")) {
+                LOGGER.warn(
+                        "The type of {} is the text '{}'. A placeholder is not resolved there, because the type is"
+                                + " stored and must be the same on all nodes. Write the type itself.",
+                        entry.childClass().getName(),
+                        name);
+            }
             ClassUtils.getAllInterfacesForClassAsSet(entry.childClass()).stream()
                     .flatMap(type -> Arrays.stream(type.getMethods()))
                     .filter(method -> !WITHOUT_CALLERS.contains(method.getDeclaringClass()) && !method.isSynthetic())

@@ -12,7 +12,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -120,35 +119,41 @@ final class ChildProxy implements MethodInterceptor {
         ((ProxyMethodInvocation) invocation).setUserAttribute(CALL, call);
         try {
             Object result = invocation.proceed();
-            return call.entered || result == null ? result : watched(result, invocation.getMethod(), call);
+            return result == null ? null : watched(result, invocation.getMethod(), call);
         } catch (Exception e) {
-            if (!call.entered || (call.returned && RefusalForms.isVerdict(e))) {
-                refusals.add(e);
-            }
+            note(e, call);
             throw e;
         }
     }
 
     /** An interceptor can refuse a call later, by the future or {@code Mono} that it has returned. */
     private Object watched(Object result, Method method, Call call) {
-        Consumer<Throwable> failed = failure -> {
-            if (!call.entered) {
-                refusals.add(failure instanceof CompletionException ? failure.getCause() : failure);
-            }
-        };
-        if (result instanceof CompletionStage<?> stage
+        if (returnsMono(method)) {
+            return ((Mono<?>) result).doOnError(failure -> note(failure, call));
+        }
+        if (!call.entered
+                && result instanceof CompletionStage<?> stage
                 && method.getReturnType().isAssignableFrom(CompletableFuture.class)) {
             return stage.toCompletableFuture()
                     .whenCompleteAsync(
                             (value, failure) -> {
-                                if (failure != null) {
-                                    failed.accept(failure);
+                                if (failure != null && !call.entered) {
+                                    refusals.add(failure instanceof CompletionException ? failure.getCause() : failure);
                                 }
                             },
                             Runnable::run);
         }
-        boolean mono = method.getReturnType().getName().equals("reactor.core.publisher.Mono"); // Reactor is optional
-        return mono ? ((Mono<?>) result).doOnError(failed) : result;
+        return result;
+    }
+
+    private void note(Throwable failure, Call call) {
+        if (!call.entered || (call.returned && RefusalForms.isVerdict(failure))) {
+            refusals.add(failure);
+        }
+    }
+
+    private static boolean returnsMono(Method method) {
+        return method.getReturnType().getName().equals("reactor.core.publisher.Mono"); // Reactor is optional
     }
 
     /** The innermost interceptor. */
@@ -158,6 +163,8 @@ final class ChildProxy implements MethodInterceptor {
         call.returned = false; // a retry enters again
         Object result = invocation.proceed();
         call.returned = true;
-        return result;
+        return result != null && returnsMono(invocation.getMethod())
+                ? ((Mono<?>) result).doOnError(failure -> call.returned = false)
+                : result;
     }
 }

@@ -37,7 +37,7 @@ final class RefusalForms {
     }
 
     /** Whether an exception can be the verdict on the result of a method that has run to its end. */
-    static boolean isVerdict(Exception failure) {
+    static boolean isVerdict(Throwable failure) {
         for (Class<?> each = failure.getClass(); each != null; each = each.getSuperclass()) {
             if (VERDICTS.contains(each.getName())) {
                 return true;

@@ -131,6 +131,9 @@ class ProxiedChildTest {
         }
     }
 
+    @SupervisedChild("${clerk.type}")
+    static class UnresolvedChild implements Child {}
+
     @EnableAsync
     @EnableCaching
     @EnableResilientMethods
@@ -139,6 +142,12 @@ class ProxiedChildTest {
         @Scope("prototype")
         ClerkChild clerk(JdbcTemplate jdbc) {
             return new ClerkChild(jdbc);
+        }
+
+        @Bean
+        @Scope("prototype")
+        UnresolvedChild unresolved() {
+            return new UnresolvedChild();
         }
 
         @Bean
@@ -185,6 +194,10 @@ class ProxiedChildTest {
         assertThat(clerk.cached("a" + where)).isEqualTo(1);
         assertThat(clerk.cached("a" + where)).isEqualTo(1);
         assertThat(clerk.cached("b" + where)).isEqualTo(2);
+        if (where != Where.PLAIN_BEAN) {
+            assertThat(applications.create(where, Clerk.class).cached("b" + where))
+                    .isEqualTo(2);
+        }
     }
 
     @ParameterizedTest
@@ -208,6 +221,7 @@ class ProxiedChildTest {
     @EnumSource
     void placeholderIsResolved(Where where) {
         assertThat(applications.create(where, Clerk.class).placeholder()).isEqualTo("hello");
+        assertThat(logOfStart).contains("'${clerk.type}'", "placeholder");
     }
 
     @ParameterizedTest

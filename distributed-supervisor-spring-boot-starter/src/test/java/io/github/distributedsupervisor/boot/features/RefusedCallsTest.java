@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
@@ -178,7 +177,7 @@ class RefusedCallsTest {
     interface Vault {
         String open();
 
-        void onStop(StopReason reason);
+        void restoreState(String saved);
     }
 
     @PreAuthorize("denyAll()")
@@ -196,9 +195,6 @@ class RefusedCallsTest {
         public String open() {
             return state;
         }
-
-        @Override
-        public void onStop(StopReason reason) {}
 
         @Override
         public String captureState() {
@@ -366,7 +362,7 @@ class RefusedCallsTest {
         Vault vault = applications.supervisor().child("vault", Vault.class);
 
         assertThatThrownBy(vault::open).isInstanceOf(AccessDeniedException.class);
-        assertThatThrownBy(() -> vault.onStop(StopReason.NORMAL)).isInstanceOf(AccessDeniedException.class);
+        assertThatThrownBy(() -> vault.restoreState("forged")).isInstanceOf(AccessDeniedException.class);
         await().until(VaultChild.SAVED::isDone);
     }
 

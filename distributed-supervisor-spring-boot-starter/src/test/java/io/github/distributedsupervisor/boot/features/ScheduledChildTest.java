@@ -88,6 +88,7 @@ class ScheduledChildTest {
         }
 
         @Scheduled(fixedRate = 20)
+        @SuppressWarnings("UnusedMethod") // private, which Spring allows
         private void atARate() {
             ran("rate");
             ran(String.valueOf(DECORATED.get()));
