@@ -43,6 +43,7 @@ class SupervisorFactory {
     private final Environment environment;
     private final ApplicationEventPublisher publisher;
     private final SupervisorBeans beans;
+    private final CallSettings calls;
     private final List<LateListener> listeners = new ArrayList<>();
 
     SupervisorFactory(
@@ -54,6 +55,7 @@ class SupervisorFactory {
         this.beanFactory = beanFactory;
         this.environment = environment;
         this.publisher = publisher;
+        this.calls = new CallSettings(beanFactory);
         this.beans = new SupervisorBeans(beanFactory, first.supervisors().keySet());
     }
 
@@ -96,6 +98,7 @@ class SupervisorFactory {
                     e);
         }
         ChildTypes.find(beanFactory).registerWith(builder);
+        calls.apply(builder, properties.answers(), properties.propagate());
         if (!first.supervisors().containsKey(name)) {
             oncePerCluster().ifAvailable(once -> once.registerWith(builder));
         }
@@ -142,6 +145,7 @@ class SupervisorFactory {
 
     /** Returns all supervisors of the application, each with the children that are declared for it. */
     List<RunningSupervisor> running() {
+        calls.check();
         List<RunningSupervisor> running = new ArrayList<>();
         beanFactory
                 .getBeansOfType(DistributedSupervisor.class)

@@ -56,6 +56,10 @@ import org.springframework.util.unit.DataSize;
  * @param nodeMonitoring Nodes that tell their listeners when a node joins or leaves.
  * @param messagePackages Additional packages whose classes are allowed as messages, answers, arguments and states,
  *     including subpackages. The packages of the application and of the child classes are always allowed.
+ * @param answers Unchecked exceptions that are answers instead of crashes for all types of children, with their
+ *     packages, such as java.lang.IllegalArgumentException. Subclasses are included.
+ * @param propagate Context of a caller that travels with each message to the child: 'security' (the user, without
+ *     credentials), 'mdc', and keys of Micrometer's ThreadLocalAccessors. Use the same value on all nodes.
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
@@ -87,6 +91,8 @@ record SupervisorProperties(
         @DefaultValue List<String> nodes,
         @DefaultValue("every-node") NodeMonitoring nodeMonitoring,
         @DefaultValue List<String> messagePackages,
+        @DefaultValue List<String> answers,
+        @DefaultValue List<String> propagate,
         @DefaultValue List<DeclaredChild> children,
         @DefaultValue Map<String, SupervisorProperties> supervisors,
         @DefaultValue Store store,
@@ -98,6 +104,8 @@ record SupervisorProperties(
         Quorum.parse(minNodes); // fails for an invalid value, so that Spring names the property
         nodes = List.copyOf(nodes);
         messagePackages = List.copyOf(messagePackages);
+        answers = List.copyOf(answers);
+        propagate = List.copyOf(propagate);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
     }
