@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
@@ -98,7 +99,8 @@ final class ChildInstance {
     }
 
     private boolean isDurable() {
-        boolean durable = isDurable(child().getClass());
+        ChildFactory factory = maker.factory();
+        boolean durable = isDurable(factory == null ? child().getClass() : factory.classOf(child()));
         if (durable && !(child instanceof Stateful)) {
             throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
         }
@@ -246,14 +248,9 @@ final class ChildInstance {
 
     /** For a durable child, a delivery whose answer leaves only when the state after it is confirmed. */
     Delivery holdingAnswer(Delivery delivery) {
-        return writes == null || !delivery.envelope().kind().isAnswered()
+        return writes == null || !delivery.hasCaller()
                 ? delivery
-                : new Delivery(
-                        delivery.envelope(),
-                        delivery.expiresAtNanos(),
-                        reply -> answer(delivery, reply),
-                        null,
-                        delivery.task());
+                : new Delivery(delivery.envelope(), delivery.expiresAtNanos(), reply -> answer(delivery, reply));
     }
 
     private void answer(Delivery delivery, Reply reply) {

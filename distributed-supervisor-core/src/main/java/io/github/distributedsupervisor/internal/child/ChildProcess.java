@@ -392,7 +392,7 @@ public final class ChildProcess implements RunningChild {
             return true;
         }
         instance.messages().handle(instance.holdingAnswer(delivery));
-        if (!delivery.envelope().kind().isAnswered()) {
+        if (!delivery.hasCaller()) {
             instance.saveIfDurable();
         }
         return endIfRequested();

@@ -52,6 +52,11 @@ public record Delivery(
         return expiresAtNanos - TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
     }
 
+    /** Whether somebody waits for an answer. */
+    boolean hasCaller() {
+        return task == null && envelope.kind().isAnswered();
+    }
+
     boolean isExpired(long nowNanos) {
         return nowNanos - expiresAtNanos > 0;
     }
