@@ -64,6 +64,10 @@ enum SupervisorMeter {
             "store.unsaved",
             Kind.GAUGE,
             "Records of children that this node has changed and the store does not have yet."),
+    RECORDS_UNCONVERTED(
+            "records.unconverted",
+            Kind.GAUGE,
+            "Records of this node whose arguments or state are still in the format of an earlier version."),
     AUDIT(
             "audit",
             Kind.COUNTER,

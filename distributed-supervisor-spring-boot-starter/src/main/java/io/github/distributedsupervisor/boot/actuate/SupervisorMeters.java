@@ -66,6 +66,8 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         SupervisorMeter.NODES.gauge(registry, supervisor, each -> each.nodes().size(), name);
         SupervisorMeter.STORE_UNSAVED.gauge(
                 registry, recent, report -> report.get().store().unsaved(), name);
+        SupervisorMeter.RECORDS_UNCONVERTED.gauge(
+                registry, supervisor, each -> each.operations().unconvertedRecords(), name);
         SupervisorMeter.CHILDREN_STUCK.gauge(
                 registry, supervisor, each -> each.statistics().stuckChildren(), name);
         count(registry, supervisor, SupervisorMeter.MESSAGES_DROPPED, SupervisorStatistics::droppedMessages);
