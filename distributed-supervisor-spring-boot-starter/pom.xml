@@ -327,9 +327,6 @@
                 <!-- Found by Spring at run time. -->
                 <dep>org.hibernate.validator:hibernate-validator</dep>
                 <dep>org.apache.tomcat.embed:tomcat-embed-el</dep>
-                <!-- Optional, and not yet referred to. -->
-                <dep>jakarta.validation:jakarta.validation-api</dep>
-                <dep>io.micrometer:context-propagation</dep>
                 <!-- Drivers, named by their URLs. -->
                 <dep>com.h2database:h2</dep>
                 <dep>org.postgresql:postgresql</dep>
