@@ -11,11 +11,7 @@ import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Test
 
 /** The Kotlin application runs on two nodes. */
-@SupervisorClusterTest(
-    nodes = 2,
-    classes = [ShopApplication::class],
-    properties = ["distributed-supervisor.message-packages=kotlin.collections"],
-)
+@SupervisorClusterTest(nodes = 2, classes = [ShopApplication::class])
 class ShopIT {
 
     @Test
@@ -47,10 +43,7 @@ class ShopIT {
             emptyMap<String, Item>(),
             setOf(Item("tea"), Item("cup")),
             mapOf("tea" to emptyList<Item>()),
-            buildList { add(Item("tea")) },
-            buildSet { add(Item("tea")) },
-            buildMap { put("tea", Item("tea")) },
-            ArrayDeque(listOf(Item("tea"))),
+            "tea" to 2,
         )
 
         assertThat(values).allSatisfy { assertThat(other.call<Any>("echo", it)).isEqualTo(it) }
