@@ -1,17 +1,14 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
-import io.github.distributedsupervisor.internal.state.StateWrites;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageObserver;
@@ -20,10 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Holds the user's {@link Child} object and calls its methods. Used on the child's thread only, except where noted. */
 final class ChildInstance {
 
-    private static final long CHECKPOINT_SECONDS = 30;
+    static final long CHECKPOINT_SECONDS = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
 
@@ -44,8 +39,8 @@ final class ChildInstance {
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
     private volatile @Nullable CompletableFuture<?> checkpointing;
-    /** Null unless the child is {@link Durable}. */
-    private volatile @Nullable StateWrites writes;
+    /** Null unless the child is durable. */
+    private volatile @Nullable DurableAnswers durable;
     /** The last state of another version. It is saved together with each new state. */
     private byte @Nullable [] otherState;
 
@@ -71,7 +66,7 @@ final class ChildInstance {
         }
     }
 
-    private ProcessOwner owner() {
+    ProcessOwner owner() {
         return Objects.requireNonNull(owner);
     }
 
@@ -81,7 +76,7 @@ final class ChildInstance {
         CurrentChild current = CurrentChild.enter(name, List.of());
         try {
             child = make();
-            writes = isDurable() ? new StateWrites(this::commit) : null;
+            durable = DurableAnswers.of(this, maker.factory(), services.codec());
             if (state != null && child instanceof Stateful<?> stateful) {
                 restore(CapturedState.of(state), stateful);
             }
@@ -96,22 +91,6 @@ final class ChildInstance {
         } finally {
             current.leave();
         }
-    }
-
-    private boolean isDurable() {
-        ChildFactory factory = maker.factory();
-        boolean durable = isDurable(factory == null ? child().getClass() : factory.classOf(child()));
-        if (durable && !(child instanceof Stateful)) {
-            throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
-        }
-        return durable;
-    }
-
-    private static boolean isDurable(@Nullable Class<?> type) {
-        return type != null
-                && (type.isAnnotationPresent(Durable.class)
-                        || isDurable(type.getSuperclass())
-                        || Stream.of(type.getInterfaces()).anyMatch(ChildInstance::isDurable));
     }
 
     /** Reports a class of states that cannot be saved now, and not first when a node stops. */
@@ -145,7 +124,9 @@ final class ChildInstance {
             reportIfFatal(e);
             byte[] before = kept.other();
             // a durable child has answered calls from the newest state
-            if (before == null || writes != null || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
+            if (before == null
+                    || durable != null
+                    || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
             dispose(); // the state may have been restored in part
@@ -227,79 +208,34 @@ final class ChildInstance {
         saveIfDurable();
     }
 
-    private byte[] stateOf(Stateful<?> stateful) {
+    byte[] stateOf(Stateful<?> stateful) {
         byte[] newest = services.limits().checkState(name, CapturedState.capture(stateful, services.codec()));
         byte[] kept =
                 new CapturedState(newest, otherState).toBytes(services.limits().state());
-        StateWrites durable = writes;
-        if (durable == null || !durable.isNewest(kept)) {
+        DurableAnswers answers = durable;
+        if (answers == null || !answers.isNewest(kept)) {
             CapturedState.requireReadable(stateful, newest, services.codec());
         }
         return kept;
     }
 
-    private CompletableFuture<Checkpoint> commit(byte[] state) {
-        try {
-            return owner().commit(process, state).orTimeout(CHECKPOINT_SECONDS, TimeUnit.SECONDS);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(e); // the supervisor is closed
-        }
-    }
-
-    /** For a durable child, a delivery whose answer leaves only when the state after it is confirmed. */
-    Delivery holdingAnswer(Delivery delivery) {
-        return writes == null || !delivery.hasCaller()
-                ? delivery
-                : new Delivery(delivery.envelope(), delivery.expiresAtNanos(), reply -> answer(delivery, reply));
-    }
-
-    private void answer(Delivery delivery, Reply reply) {
-        if (crashed() || reply instanceof Reply.Lost) {
-            // an answer that a reentrant child completes after its crash has no state behind it
-            delivery.reply(reply instanceof Reply.Answer ? new Reply.Lost("the child has crashed") : reply);
-            return;
-        }
-        try {
-            // encoded now, because the thread that sends it must not run code of the application
-            Reply ready = reply instanceof Reply.Answer answer
-                    ? new Reply.Answer(answer.payload().encoded(services.codec()))
-                    : reply;
-            save((where, failure) -> delivery.reply(
-                    failure == null
-                            ? ready
-                            : new Reply.Lost("the backups or the store have not confirmed its state: "
-                                    + FailureText.summaryOf(failure))));
-        } catch (Throwable e) {
-            requestEnd(e);
-            delivery.reply(FailureText.reply(e, true));
+    /** Passes a message to the child. */
+    void handle(Delivery delivery) {
+        DurableAnswers answers = durable;
+        if (answers != null && delivery.hasCaller()) {
+            messages.handle(answers.holding(delivery));
+        } else {
+            messages.handle(delivery);
+            saveIfDurable();
         }
     }
 
     /** Saves the state of a durable child after work that has no answer. */
     void saveIfDurable() {
-        if (writes != null && !crashed()) {
-            guard(() -> save((where, failure) -> {}));
+        DurableAnswers answers = durable;
+        if (answers != null && !crashed()) {
+            guard(answers::save);
         }
-    }
-
-    private void save(StateWrites.Waiter waiter) {
-        Objects.requireNonNull(writes).save(stateOf((Stateful<?>) child()), waiter);
-    }
-
-    /** Lets the answers of a durable child leave before its record says that it has ended. */
-    private void settleWrites(StopReason reason) {
-        StateWrites durable = writes;
-        if (durable == null) {
-            return;
-        }
-        try {
-            if (reason != StopReason.FENCED && reason != StopReason.SUPERSEDED) {
-                confirmed("the state", durable.settled());
-            }
-        } catch (SupervisorException e) {
-            LOG.debug("child '{}' stops before its state is confirmed", name, e);
-        }
-        durable.giveUp(new IllegalStateException("the child has stopped"));
     }
 
     /** Saves the state in the cluster and waits for the confirmation. Called by the child's own methods. */
@@ -307,21 +243,13 @@ final class ChildInstance {
         if (!(child instanceof Stateful<?> stateful)) {
             throw new IllegalStateException("child '" + name + "' has no state to save; implement Stateful");
         }
-        if (writes == null) {
-            return confirmed("the checkpoint", owner().checkpoint(process, stateOf(stateful)));
-        }
-        CompletableFuture<Checkpoint> kept = new CompletableFuture<>();
-        save((where, failure) -> {
-            if (failure == null) {
-                kept.complete(where);
-            } else {
-                kept.completeExceptionally(failure);
-            }
-        });
-        return confirmed("the checkpoint", kept);
+        DurableAnswers answers = durable;
+        return confirmed(
+                "the checkpoint",
+                answers == null ? owner().checkpoint(process, stateOf(stateful)) : answers.checkpoint());
     }
 
-    private <T extends @Nullable Object> T confirmed(String what, CompletableFuture<T> kept) {
+    <T extends @Nullable Object> T confirmed(String what, CompletableFuture<T> kept) {
         checkpointing = kept;
         try {
             return kept.get(CHECKPOINT_SECONDS, TimeUnit.SECONDS);
@@ -353,9 +281,9 @@ final class ChildInstance {
      * confirmed. Can be called on any thread.
      */
     void giveUpCheckpoint() {
-        StateWrites durable = writes;
-        if (durable != null) {
-            durable.giveUp(new IllegalStateException("this instance may have been replaced"));
+        DurableAnswers answers = durable;
+        if (answers != null) {
+            answers.giveUp("this instance may have been replaced");
         }
         CompletableFuture<?> waiting = checkpointing;
         if (waiting != null) {
@@ -376,7 +304,10 @@ final class ChildInstance {
                 current.leave();
             }
         }
-        settleWrites(reason);
+        DurableAnswers answers = durable;
+        if (answers != null) {
+            answers.settle(reason);
+        }
         dispose();
     }
 

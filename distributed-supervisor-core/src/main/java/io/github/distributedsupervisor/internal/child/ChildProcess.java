@@ -391,10 +391,7 @@ public final class ChildProcess implements RunningChild {
             delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
             return true;
         }
-        instance.messages().handle(instance.holdingAnswer(delivery));
-        if (!delivery.hasCaller()) {
-            instance.saveIfDurable();
-        }
+        instance.handle(delivery);
         return endIfRequested();
     }
 
