@@ -115,8 +115,12 @@ final class GraphCodec {
         while (unfit != null && !(unfit instanceof Unfit)) {
             unfit = unfit.getCause();
         }
-        return new InvalidMessageException(
-                what + ": " + (unfit != null ? unfit.getMessage() : Refusals.reasonOf(thrown)), thrown);
+        try {
+            return new InvalidMessageException(
+                    what + ": " + (unfit != null ? unfit.getMessage() : Refusals.reasonOf(thrown)), thrown);
+        } catch (IndexOutOfBoundsException e) { // Fory makes strings without checking their bytes
+            return new InvalidMessageException(what + ": the bytes are damaged", null);
+        }
     }
 
     private Worker take() {
