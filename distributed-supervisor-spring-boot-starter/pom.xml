@@ -355,6 +355,7 @@
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <logging.level.root>error</logging.level.root>
+                <logging.level.io.github.distributedsupervisor.boot>warn</logging.level.io.github.distributedsupervisor.boot>
               </systemPropertyVariables>
             </configuration>
             <executions>
