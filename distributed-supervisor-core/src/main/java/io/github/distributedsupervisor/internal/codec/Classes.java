@@ -40,6 +40,7 @@ final class Classes {
     private final BiPredicate<Object, Object> same;
     private final Properties renamed = new Properties();
     private final Map<String, Plan> plans = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> loaded = new ConcurrentHashMap<>();
     private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
 
     /** @param same whether two values have the same content */
@@ -59,6 +60,17 @@ final class Classes {
 
     /** Throws {@link Unfit} when the class is missing or not allowed. */
     Class<?> load(String savedName, TypeResolver resolver) {
+        Class<?> known = loaded.get(savedName);
+        if (known == null) {
+            known = find(savedName, resolver);
+            if (loaded.size() < MANY) {
+                loaded.put(savedName, known);
+            }
+        }
+        return known;
+    }
+
+    private Class<?> find(String savedName, TypeResolver resolver) {
         String name = nameOfToday(savedName);
         if (!allowed.allows(name)) {
             throw new Unfit(Refusals.ofClass(name));

@@ -6,9 +6,8 @@ import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.Refusals;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.fory.Fory;
 import org.apache.fory.memory.MemoryBuffer;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +22,15 @@ final class GraphCodec {
 
     private static final int KEPT_BUFFER = 16 * 1024;
     private static final int KEPT_WORKERS = 32;
+    /** So that no two places share a cache line. */
+    private static final int APART = 16;
 
     private final ClassLoader loader;
     private final AllowedTypes allowed;
     private final Classes classes;
     final Ways ways;
     /** Shared by all threads, because a worker is expensive and there may be a thread for each child. */
-    private final List<Worker> idle = new ArrayList<>();
+    private final AtomicReferenceArray<@Nullable Worker> idle = new AtomicReferenceArray<>(KEPT_WORKERS * APART);
 
     private final class Worker {
         final GraphWriter writer;
@@ -124,21 +125,28 @@ final class GraphCodec {
     }
 
     private Worker take() {
-        synchronized (idle) {
-            if (!idle.isEmpty()) {
-                return idle.remove(idle.size() - 1);
+        for (int i = 0; i < KEPT_WORKERS; i++) {
+            int place = place(i);
+            Worker worker = idle.get(place) == null ? null : idle.getAndSet(place, null);
+            if (worker != null) {
+                return worker;
             }
         }
         return new Worker();
+    }
+
+    /** Each thread begins at a place of its own, so it usually gets the worker that it had. */
+    private static int place(int attempt) {
+        return Math.floorMod(Thread.currentThread().getId() + attempt, KEPT_WORKERS) * APART;
     }
 
     private void giveBack(Worker worker) {
         if (worker.buffer.size() > KEPT_BUFFER) {
             worker.buffer = MemoryBuffer.newHeapBuffer(256);
         }
-        synchronized (idle) {
-            if (idle.size() < KEPT_WORKERS) {
-                idle.add(worker);
+        for (int i = 0; i < KEPT_WORKERS; i++) {
+            if (idle.compareAndSet(place(i), null, worker)) {
+                return;
             }
         }
     }

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,10 +32,12 @@ final class GraphReader extends ReadObjects {
     private final ReadContext context;
     private final List<String> names = new ArrayList<>();
     private final Nesting nesting = new Nesting();
-    /** By name, its class or the {@link Unfit} that says why there is none. */
-    private Map<String, Object> found = new HashMap<>();
-    /** By shape, its {@link Plan} or what is {@link Missing}. */
-    private Map<String, Object> plans = new HashMap<>();
+    /** For each name, what it stands for once that was needed: a class or an {@link Unfit}, a plan or what is missing. */
+    private final List<@Nullable Object> meanings = new ArrayList<>();
+    /** Messages in a row often have the same class, and comparing its shape is faster than hashing it. */
+    private String lastShape = "";
+
+    private @Nullable Plan lastPlan;
 
     private IdentityHashMap<Object, String> problems = new IdentityHashMap<>(1);
     private @Nullable Cycles cycles;
@@ -97,14 +98,17 @@ final class GraphReader extends ReadObjects {
             return earlier(context.getBuffer().readVarUInt32());
         }
         int id = nextId();
-        String name = readName();
+        int number = readName();
+        String name = names.get(number);
         nesting.enter(id, tag);
         Object value = switch (tag) {
-            case Tag.OBJECT -> readObject(id, name);
-            case Tag.CONSTANT -> readConstant(name, context.readString());
+            case Tag.OBJECT -> readObject(id, planOf(number));
+            case Tag.CONSTANT -> readConstant(name, classOf(number), context.readString());
             case Tag.JDK -> readJdk(id, JdkForms.named(name));
             case Tag.CLASS ->
-                classOf(name) instanceof Unfit missing ? saved(name, Map.of(), missing.getMessage()) : classOf(name);
+                classOf(number) instanceof Unfit missing
+                        ? saved(name, Map.of(), missing.getMessage())
+                        : classOf(number);
             case Tag.SELF_WRITTEN -> readSelfWritten(id, name);
             default -> throw new Unfit("the bytes are damaged");
         };
@@ -124,26 +128,46 @@ final class GraphReader extends ReadObjects {
         return value == null ? new Later(id) : value;
     }
 
-    private String readName() {
+    /** Returns the position of the name in {@link #names}. */
+    private int readName() {
         int number = context.getBuffer().readVarUInt32();
         if (number == 0) {
             names.add(context.readString());
+            meanings.add(null);
         }
-        return names.get((number == 0 ? names.size() : number) - 1);
+        return (number == 0 ? names.size() : number) - 1;
     }
 
-    private Object classOf(String name) {
-        return found.computeIfAbsent(name, key -> {
+    private Object classOf(int number) {
+        Object meaning = meanings.get(number);
+        if (!(meaning instanceof Class<?> || meaning instanceof Unfit)) {
             try {
-                return classes.load(name, resolver);
+                meaning = classes.load(names.get(number), resolver);
             } catch (Unfit e) {
-                return e;
+                meaning = e;
             }
-        });
+            meanings.set(number, meaning);
+        }
+        return meaning;
     }
 
-    private Object readConstant(String className, String name) {
-        Object type = classOf(className);
+    private Object planOf(int number) {
+        Object meaning = meanings.get(number);
+        if (!(meaning instanceof Plan || meaning instanceof Missing)) {
+            String shape = names.get(number);
+            try {
+                lastPlan = lastPlan != null && shape.equals(lastShape) ? lastPlan : classes.planFor(shape, resolver);
+                lastShape = shape;
+                meaning = lastPlan;
+            } catch (Unfit e) {
+                meaning = new Missing(Shape.parse(shape), String.valueOf(e.getMessage()));
+            }
+            meanings.set(number, meaning);
+        }
+        return meaning;
+    }
+
+    private Object readConstant(String className, Object type, String name) {
         Object constant =
                 type instanceof Class<?> known ? Layout.of(known).constants.get(name) : null;
         if (constant != null) {
@@ -168,14 +192,7 @@ final class GraphReader extends ReadObjects {
         return context.readNonRef();
     }
 
-    private Object readObject(int id, String shapeText) {
-        Object plan = plans.computeIfAbsent(shapeText, key -> {
-            try {
-                return classes.planFor(shapeText, resolver);
-            } catch (Unfit e) {
-                return new Missing(Shape.parse(shapeText), String.valueOf(e.getMessage()));
-            }
-        });
+    private Object readObject(int id, Object plan) {
         if (plan instanceof Missing missing) {
             return readSaved(id, missing.shape(), missing.why());
         }
@@ -337,9 +354,8 @@ final class GraphReader extends ReadObjects {
         super.reset();
         names.clear();
         nesting.clear();
-        found = new HashMap<>();
-        plans = new HashMap<>();
-        problems = new IdentityHashMap<>(1);
+        meanings.clear();
+        problems = problems.isEmpty() ? problems : new IdentityHashMap<>(1);
         cycles = null;
         backwards = 0;
     }

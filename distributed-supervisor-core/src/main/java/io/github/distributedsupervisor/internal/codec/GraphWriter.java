@@ -3,12 +3,11 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.codec.Ways.Way;
 import io.github.distributedsupervisor.internal.transport.Refusals;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.apache.fory.Fory;
 import org.apache.fory.context.MetaStringWriter;
 import org.apache.fory.context.RefWriter;
@@ -28,9 +27,10 @@ final class GraphWriter implements RefWriter {
     private final WriteContext context;
     private final Nesting nesting = new Nesting();
     private final List<Object> viewed = new ArrayList<>();
-    private IdentityHashMap<Object, Integer> ids = new IdentityHashMap<>(8);
-    private Map<String, Integer> names = new HashMap<>();
-    private int count;
+    private final Numbers ids = new Numbers();
+    /** Each name is one object, which its class, layout or form keeps. */
+    private final Numbers names = new Numbers();
+
     private boolean doubtful;
 
     GraphWriter(Fory fory, Ways ways) {
@@ -44,7 +44,7 @@ final class GraphWriter implements RefWriter {
         context.prepare(buffer, null);
         try {
             context.writeRef(value);
-            if (viewed.stream().anyMatch(ids::containsKey)) {
+            if (!viewed.isEmpty() && viewed.stream().anyMatch(map -> ids.of(map) >= 0)) {
                 throw new Unfit("it contains a map and also a view of it, such as its keySet(), which would no longer"
                         + " follow the map; keep only the map, or copy the view");
             }
@@ -64,15 +64,14 @@ final class GraphWriter implements RefWriter {
             buffer.writeByte(Fory.NOT_NULL_VALUE_FLAG);
             return false;
         }
-        int id = count;
-        Integer earlier = ids.putIfAbsent(value, id);
-        if (earlier != null) {
+        int earlier = ids.of(value);
+        if (earlier >= 0) {
             doubtful |= nesting.isUnfinished(earlier);
             buffer.writeByte(Fory.REF_FLAG);
             buffer.writeVarUInt32(earlier);
             return true;
         }
-        count++;
+        int id = ids.add(value);
         Way way = ways.of(value.getClass());
         if (way.tag() == Ways.BY_FORY || (value instanceof Class<?> type && type.isPrimitive())) {
             buffer.writeByte(Fory.REF_VALUE_FLAG);
@@ -86,6 +85,8 @@ final class GraphWriter implements RefWriter {
 
     private static boolean hasNoIdentity(Object value) {
         return value instanceof String
+                || value instanceof UUID
+                || value instanceof Instant
                 || value instanceof Long
                 || value instanceof Integer
                 || value instanceof Boolean
@@ -182,9 +183,10 @@ final class GraphWriter implements RefWriter {
     /** Writes a name in full the first time, and afterwards its number. */
     private void writeHead(MemoryBuffer buffer, byte tag, String name) {
         buffer.writeByte(tag);
-        Integer earlier = names.putIfAbsent(name, names.size() + 1);
-        buffer.writeVarUInt32(earlier == null ? 0 : earlier);
-        if (earlier == null) {
+        int earlier = names.of(name);
+        buffer.writeVarUInt32(earlier + 1);
+        if (earlier < 0) {
+            names.add(name);
             context.writeString(name);
         }
     }
@@ -206,11 +208,10 @@ final class GraphWriter implements RefWriter {
 
     @Override
     public void reset() {
-        ids = new IdentityHashMap<>(8); // clearing would take as long as the largest value ever written
-        names = new HashMap<>();
+        ids.clear();
+        names.clear();
         nesting.clear();
         viewed.clear();
-        count = 0;
         doubtful = false;
     }
 }

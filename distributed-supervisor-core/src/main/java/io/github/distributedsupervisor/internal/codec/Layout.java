@@ -43,6 +43,8 @@ final class Layout {
     record Member(Field field, Shape.Slot slot, FieldAccessor access, Class<?> boxed, int component) {}
 
     final Class<?> type;
+    /** Kept, because asking the class is slow. */
+    final boolean isRecord;
     /** Simple values come first, so that an object in a cycle has them before a set asks for its hash code. */
     final List<Member> members = new ArrayList<>();
 
@@ -58,6 +60,7 @@ final class Layout {
 
     private Layout(Class<?> type) {
         this.type = type;
+        this.isRecord = type.isRecord();
         this.emptyComponents = Stream.of(type.isRecord() ? type.getRecordComponents() : new RecordComponent[0])
                 .map(component -> Types.zero(component.getType()))
                 .toArray();

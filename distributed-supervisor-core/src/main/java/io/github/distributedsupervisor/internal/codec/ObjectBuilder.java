@@ -27,10 +27,10 @@ final class ObjectBuilder {
         this.plan = plan;
         this.layout = plan.mapping().layout;
         this.cycles = cycles;
-        this.components = layout.type.isRecord() ? layout.emptyComponents() : NONE;
+        this.components = layout.isRecord ? layout.emptyComponents() : NONE;
         if (Modifier.isAbstract(layout.type.getModifiers())) {
             problem = layout.type.getName() + " is abstract now, but an object of it was written";
-        } else if (!layout.type.isRecord()) {
+        } else if (!layout.isRecord) {
             object = construct();
         }
         if (problem == null && !plan.initialValues().isEmpty()) {
@@ -65,7 +65,7 @@ final class ObjectBuilder {
                     : "in " + nameOf(member) + ": " + problemOfValue;
         }
         if (saved instanceof Later later) {
-            if (layout.type.isRecord()) {
+            if (layout.isRecord) {
                 throw Cycles.unbreakable(nameOf(member));
             }
             cycles.get().assign(later, value -> {
@@ -93,7 +93,7 @@ final class ObjectBuilder {
     }
 
     private void assign(Member member, @Nullable Object value) {
-        if (layout.type.isRecord()) {
+        if (layout.isRecord) {
             components[member.component()] = value;
         } else {
             member.access().set(object, value);
@@ -108,7 +108,7 @@ final class ObjectBuilder {
      */
     @Nullable
     Object build(boolean inCycle) {
-        if (layout.type.isRecord()) {
+        if (layout.isRecord) {
             object = construct();
             if (object != null && inCycle) {
                 checkCopies(object);
@@ -141,7 +141,7 @@ final class ObjectBuilder {
 
     private @Nullable Object construct() {
         try {
-            return layout.type.isRecord()
+            return layout.isRecord
                     ? layout.instantiator().newInstanceWithArguments(components)
                     : layout.instantiator().newInstance();
         } catch (RuntimeException e) {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class ReadObjects implements RefReader {
 
+    private static final int KEPT = 1_000;
+
     private List<@Nullable Object> objects = new ArrayList<>();
     /** The numbers of the objects that Fory has begun and not created yet. */
     private final List<Integer> begun = new ArrayList<>();
@@ -100,7 +102,10 @@ abstract class ReadObjects implements RefReader {
 
     @Override
     public void reset() {
-        objects = new ArrayList<>();
+        if (objects.size() > KEPT) {
+            objects = new ArrayList<>();
+        }
+        objects.clear();
         begun.clear();
         last = null;
     }

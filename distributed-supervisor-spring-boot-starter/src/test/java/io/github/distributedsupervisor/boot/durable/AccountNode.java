@@ -113,10 +113,10 @@ class AccountNode {
         jdbc.execute("DROP TABLE IF EXISTS plain_account");
         jdbc.execute("CREATE TABLE plain_account (id INT PRIMARY KEY, increments BIGINT)");
         IntStream.range(0, ACCOUNTS).forEach(id -> jdbc.update("INSERT INTO plain_account VALUES (?, 0)", id));
-        for (int[] load : new int[][] {{ACCOUNTS, ACCOUNTS}, {ACCOUNTS, 1}, {1, 1}}) {
+        for (int[] load : new int[][] {{ACCOUNTS, 1}, {1, 1}, {ACCOUNTS, ACCOUNTS}}) {
             List<Long> calls = new ArrayList<>();
             List<Long> updates = new ArrayList<>();
-            for (int round = load[1] == ACCOUNTS ? -15 : -2; round < 5; round++) {
+            for (int round = load[1] == ACCOUNTS ? -30 : -2; round < 5; round++) {
                 long called = perSecond(load[0], load[1], id -> supervisor.call("account-" + id, 1L));
                 if (round >= -2) {
                     long updated = perSecond(
