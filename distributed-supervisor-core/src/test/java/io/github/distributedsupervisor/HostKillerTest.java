@@ -175,7 +175,7 @@ class HostKillerTest {
     }
 
     /**
-     * A child that has just started alone when the next node crashes looks like the cause, and is quarantined (decision 27).
+     * A child that has just started alone when the next node crashes looks like the cause, and is quarantined.
      * {@code StampedeTest} checks how rare that is.
      */
     @Test

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts many children, but only a limited number at a time. When a quarter of them has ended, the next ones begin
- * together. The limit grows while starts are fast, because more records are then written together (decision 62).
+ * together. The limit grows while starts are fast, because more records are then written together.
  */
 final class BulkStart {
 

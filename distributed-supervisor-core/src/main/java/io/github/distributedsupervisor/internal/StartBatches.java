@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Collects starts, and sends those for the same node as one request (decision 63). One thread at a time. */
+/** Collects starts, and sends those for the same node as one request. One thread at a time. */
 final class StartBatches {
 
     static final int MOST_STARTS = 128;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews the leases of a large cluster through one node, so that the number of requests grows only with the number of
- * nodes (decision 55). Each node sends its request to the relay. The relay collects the requests for a short time and
+ * nodes. Each node sends its request to the relay. The relay collects the requests for a short time and
  * sends them to all nodes in one bulletin. It then tells each sender which nodes have confirmed its lease.
  *
  * <p>The relay decides nothing. Each node confirms a lease by the same rules as when it is asked directly, and only if

@@ -26,7 +26,7 @@ final class QuietSweeps {
     /** A complete sweep asks all nodes. So in a large cluster it comes this many sweeps later for each node. */
     static final int SWEEPS_PER_NODE = 3;
 
-    /** With so many records, a complete pass and its audit can take longer than a sweep (decision 64). */
+    /** With so many records, a complete pass and its audit can take longer than a sweep. */
     static final int MANY_RECORDS = 10_000;
 
     private long mark;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends all messages of this node to one child, in order. Many messages are sent before the first reply arrives. When
  * one is refused, the channel waits for the replies to all the others. Then it puts the refused messages back at the
- * front, looks for the child again and starts a new session. This is a go-back-N protocol (decision 1) that resends
+ * front, looks for the child again and starts a new session. This is a go-back-N protocol that resends
  * only messages that were certainly not executed.
  */
 final class Channel {

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Invokes the operations behind the asynchronous methods of {@link IMap}. These methods complete their futures on
- * Hazelcast's default executor, which creates a thread for each answer on a machine with two processors (decision 39).
+ * Hazelcast's default executor, which creates a thread for each answer on a machine with two processors.
  *
  * <p>The calls of the control thread wait until it has finished the tasks that are in its queue. Then the calls for one
- * partition are sent as one operation (decision 54). The calls of other threads are sent at once.
+ * partition are sent as one operation. The calls of other threads are sent at once.
  */
 public final class MapOperations implements MapAccess {
 
