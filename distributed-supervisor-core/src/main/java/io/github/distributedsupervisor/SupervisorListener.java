@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import java.util.List;
@@ -118,4 +119,11 @@ public interface SupervisorListener {
      * @param children the status of its children, by name
      */
     default void nodeTerminating(SupervisorNode node, String reason, Map<String, ChildStatus> children) {}
+
+    /**
+     * This node has another kind of role. Called only when the database decides which nodes run children.
+     *
+     * @param role the new role
+     */
+    default void roleChanged(NodeRole role) {}
 }

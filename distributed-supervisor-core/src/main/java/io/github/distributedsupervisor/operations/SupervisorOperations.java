@@ -233,4 +233,13 @@ public interface SupervisorOperations {
     default int unconvertedRecords() {
         return 0;
     }
+
+    /**
+     * Tells whether this node is active or a standby, without asking other nodes or the database.
+     *
+     * @return empty unless the database decides which nodes run children
+     */
+    default Optional<NodeRole> role() {
+        return Optional.empty();
+    }
 }

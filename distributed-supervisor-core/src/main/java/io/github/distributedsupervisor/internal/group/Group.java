@@ -1,0 +1,48 @@
+package io.github.distributedsupervisor.internal.group;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The row of the database that lists the nodes that may run children. Immutable.
+ *
+ * @param term grows with each change of the list
+ * @param beat grows with each beat of a listed node; not a part of the change
+ * @param nodes the ids of the listed nodes, which contain no spaces
+ * @param waitMillis how long a node that learns this row must wait before it starts children
+ * @param leaseMillis the longest lease of the listed nodes
+ * @param toleranceMillis the longest outage tolerance of the listed nodes, or {@link #FOREVER}
+ */
+public record Group(long term, long beat, Set<String> nodes, long waitMillis, long leaseMillis, long toleranceMillis) {
+
+    /** The tolerance with which no outage stops a child. */
+    public static final long FOREVER = Long.MAX_VALUE;
+
+    /** Stands for a row that does not exist, or is not known yet. */
+    public static final Group NONE = new Group(-1, 0, Set.of(), 0, 0, 0);
+
+    public Group {
+        nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
+    }
+
+    /** Reads the text of {@link #list}. */
+    public static Set<String> nodesOf(String list) {
+        return list.isBlank() ? Set.of() : new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
+    }
+
+    /** The nodes as one text, which is the same for the same nodes. */
+    public String list() {
+        return String.join(" ", nodes);
+    }
+
+    public boolean lists(String node) {
+        return nodes.contains(node);
+    }
+
+    /** Whether both rows come from the same change. */
+    public boolean isSameChange(Group other) {
+        return term == other.term && nodes.equals(other.nodes);
+    }
+}
