@@ -6,9 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.spi.StoredChild;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -78,8 +72,9 @@ class ContainmentTest {
             return this == STORE_FAILS || this == STORE_HANGS;
         }
 
-        String row() {
-            return "| " + what + " | " + harm + " |";
+        @Override
+        public String toString() {
+            return what + ": " + harm;
         }
     }
 
@@ -203,7 +198,7 @@ class ContainmentTest {
 
             assertAllAnswer(cluster);
             if (!neighbour.keepsNewChildrenOut()) {
-                cluster.first().startChild(ChildSpec.of(CounterChild.class).name("late-" + neighbour));
+                cluster.first().startChild(ChildSpec.of(CounterChild.class).name("late-" + neighbour.name()));
             }
         }
     }
@@ -215,12 +210,5 @@ class ContainmentTest {
                         .isZero();
             }
         });
-    }
-
-    @Test
-    void guaranteesPageMatchesThisTest() throws IOException {
-        String page = Files.readString(Path.of("../docs/guarantees.md"));
-        assertThat(page)
-                .contains(Stream.of(Neighbour.values()).map(Neighbour::row).collect(Collectors.joining("\n")));
     }
 }

@@ -122,18 +122,18 @@ class ArchitectureTest {
                         ROOT + ".."))),
         FUTURES_GO_ON_WHERE_THEY_ARE_TOLD(noClasses().should().callMethodWhere(continuesOnADefaultExecutor())),
         WHATEVER_WAITS_IS_IN_THE_LIST(noClasses()
-                .that(DescribedPredicate.not(LimitsPage.named("Waits")))
+                .that(DescribedPredicate.not(WaitsAndQueues.WAITS))
                 .should()
                 .callMethodWhere(waits().or(waitsForMap()))),
         WAITS_END(noClasses()
-                .that(DescribedPredicate.not(LimitsPage.named("Waits without a limit")))
+                .that(DescribedPredicate.not(WaitsAndQueues.UNTIMED_WAITS))
                 .should()
                 .callMethodWhere(waits().and(DescribedPredicate.describe(
                         "are told no time",
                         call -> call.getTarget().getRawParameterTypes().stream()
                                 .noneMatch(type -> type.isPrimitive() || type.isEquivalentTo(Duration.class)))))),
         WHATEVER_KEEPS_THINGS_WAITING_IS_IN_THE_LIST(noClasses()
-                .that(DescribedPredicate.not(LimitsPage.named("Queues")))
+                .that(DescribedPredicate.not(WaitsAndQueues.QUEUES))
                 .should()
                 .callCodeUnitWhere(makesQueue())),
         NO_CLASS_IS_FOUND_BY_ITS_NAME(noClasses()
@@ -178,7 +178,7 @@ class ArchitectureTest {
         assertThat(rule.archRule.evaluate(VIOLATIONS).hasViolation()).isTrue();
     }
 
-    /** Also fails for a class that the page lists already. */
+    /** Also fails for a class that is listed already. */
     @Test
     void noWaitOrQueueWasAdded() {
         List<JavaMethodCall> waits = CORE.stream()
@@ -191,7 +191,7 @@ class ArchitectureTest {
                 .toList();
 
         assertThat(List.of(waits.size(), queues.size()))
-                .as("waits and queues; describe a new one in docs/limits.md, then count it here")
+                .as("waits and queues; state the bound of a new one in WaitsAndQueues, then count it here")
                 .containsExactly(19, 34);
     }
 

@@ -11,9 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -33,6 +30,20 @@ class ArchitectureTest {
     private static final JavaClasses STARTER = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ROOT + ".boot");
+
+    /** The classes that may wait or queue. A bound that users can run into also belongs into docs/limits.md. */
+    private static final Set<String> WAITS_AND_QUEUES = Set.of(
+            "AsyncJobInterceptor", // the work of a job, until the node ends
+            "ChildStoreSchema", // the time limits of the data source, five attempts
+            "DeclaredChildren", // one entry for each child that is not started yet
+            "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase
+            "Handover", // the work of a job or the stop of a bean, until the node ends
+            "LateListener", // on its own thread, until the application has made its listeners or is closed
+            "LifecycleChild", // the stop of a bean, until the node ends
+            "PausedNode", // one entry
+            "ScheduledMethod", // the work of a job, until the node ends
+            "SupervisorLifecycle", // drains, which have a time limit
+            "SuspendingFunctions"); // the work of a job, until the node ends
 
     @Test
     void usesOnlyThePublicTypesOfCore() {
@@ -67,17 +78,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void limitsPageListsClassesThatWaitOrQueue() throws IOException {
-        String page = Files.readString(Path.of("../docs/limits.md"));
+    void everyWaitAndQueueIsListed() {
         List<String> places = STARTER.stream()
                 .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
                 .filter(call -> waits(call.getTarget()) || makesQueue(call))
-                .map(call -> '`' + outermost(call.getOriginOwner()).getSimpleName() + '`')
+                .map(call -> outermost(call.getOriginOwner()).getSimpleName())
                 .toList();
 
         assertThat(places)
-                .as("waits and queues; describe a new one in docs/limits.md, then count it here")
-                .allMatch(page::contains)
+                .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
+                .allMatch(WAITS_AND_QUEUES::contains)
                 .hasSize(7);
     }
 

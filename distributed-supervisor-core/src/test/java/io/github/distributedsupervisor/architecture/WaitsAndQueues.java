@@ -1,0 +1,73 @@
+package io.github.distributedsupervisor.architecture;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.util.Set;
+
+/**
+ * The classes of the core that may wait or queue, each with its bound. A bound that users can run into also belongs
+ * into docs/limits.md.
+ */
+final class WaitsAndQueues {
+
+    /** Only callers, children and threads that exist for waiting may wait. */
+    static final DescribedPredicate<JavaClass> WAITS = listed(
+            "WAITS",
+            "ChildInstance", // the confirmation of a checkpoint: 30 s, or until the child is fenced
+            "DefaultOperations", // the answers of other nodes: 2 s
+            "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
+            "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
+            "EventDispatcher", // listeners, on close: 1 s
+            "GridRestore", // one partition: Hazelcast's minute; a write: 60 s
+            "GuardedPlacement", // the application's placement strategy: 500 ms
+            "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
+            "Messenger", // an answer: the timeout of the call
+            // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,
+            // drain-timeout (twice on a node that decides nothing), 5 s for the store; another drain: as long as that
+            "NodeRuntime",
+            "SplitMerge", // children to stop before a merge: 5 s
+            "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
+
+    /** These wait without a timeout, for something that always ends. */
+    static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(
+            "UNTIMED_WAITS",
+            "DefaultSupervisor", // each request has a timeout, and close ends it
+            "ElasticExecutor", // the futures of the other two always complete
+            "Messenger"); // timeouts are checked every 20 ms, and close ends all messages
+
+    /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
+    static final DescribedPredicate<JavaClass> QUEUES = listed(
+            "QUEUES",
+            "Channel", // mailbox.capacity for each child; mailbox.max-in-flight and mailbox.max-memory for all
+            "Channels", // one entry for each child with open messages
+            "ChildProcess", // a few commands of the supervisor
+            "ChildTimers", // one entry for each timer
+            "CollectionForms", // makes the queues that a message or state contains
+            "ElasticExecutor", // one entry for each child without a free thread
+            "EventDispatcher", // see ListenerQueue
+            "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
+            "HandOffQueue", // one request for each child and coordinator
+            "HostedChild", // a few changes of its record, with the state while that is written
+            "LeaseRelay", // one request for each node
+            "ListenerQueue", // 32 MB and one event; more are dropped and counted
+            "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
+            "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
+            "StoreClient", // the newest record of each name
+            "StuckChildren", // one entry for each child that had work, and for each start
+            // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;
+            // operators: 256 of 7 KB, a read of the history 1.5 MB; placement: one for each waiting thread;
+            // threads: child-threads, 64 for the store, one for each processor for callbacks, one for reads
+            "ThreadPools",
+            "VirtualThreads", // one thread for each child with messages
+            "WaitingClaims"); // the record of each child of a lost node
+
+    private WaitsAndQueues() {}
+
+    /** Matches the classes with these simple names, and their nested classes. */
+    private static DescribedPredicate<JavaClass> listed(String list, String... simpleNames) {
+        Set<String> names = Set.of(simpleNames);
+        return DescribedPredicate.describe(
+                "are in WaitsAndQueues." + list,
+                type -> names.contains(type.getName().replaceAll(".*\\.|\\$.*", "")));
+    }
+}
