@@ -10,7 +10,7 @@ import java.util.Map;
 public interface FencedStore extends ChildStore {
 
     /** Which change of a record the store has. */
-    record Version(long incarnation, long revision) {}
+    record Version(long incarnation, long revision, boolean removed) {}
 
     /** The versions of all stored records, by name. */
     Map<String, Version> versions();
