@@ -8,6 +8,7 @@ import com.hazelcast.internal.util.ConcurrencyUtil;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.WatchedRequests;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,8 +68,8 @@ class BulkStartTest {
             List<Integer> batches = new CopyOnWriteArrayList<>();
             WatchedRequests.watch(
                     watched.nodes.get(1).hazelcast(),
-                    request -> request.starts().isEmpty()
-                            || (batches.add(request.starts().size()) && !older));
+                    request -> !(request instanceof ChildRequest.StartMany many)
+                            || (batches.add(many.starts().size()) && !older));
             List<ChildSpec> specs = await().until(
                             () -> IntStream.range(0, 2_000)
                                     .mapToObj(i -> "far-" + i)

@@ -7,6 +7,8 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -51,17 +53,13 @@ class ForgedRequestsTest {
         ref.call("increment");
         ChildInfo before = supervisor.whereis(name).orElseThrow();
         for (long forged : List.of(before.incarnation() - 1, before.incarnation() + 1, Long.MAX_VALUE, -1L)) {
-            assertThat(send(NodeRequest.about(NodeRequest.Kind.STOP, name, forged)))
-                    .isEqualTo(NodeReply.Status.NONE);
-            assertThat(send(NodeRequest.about(NodeRequest.Kind.TERMINATE, name, forged)))
-                    .isEqualTo(NodeReply.Status.NONE);
-            assertThat(send(NodeRequest.release(
+            assertThat(send(new ChildRequest.Stop(name, null, forged))).isEqualTo(NodeReply.Status.NONE);
+            assertThat(send(ChildRequest.Terminate.of(name, null, forged))).isEqualTo(NodeReply.Status.NONE);
+            assertThat(send(new ChildRequest.Release(
                             name, forged, cluster.nodes.get(1).id())))
                     .isEqualTo(NodeReply.Status.NONE);
-            assertThat(send(NodeRequest.about(NodeRequest.Kind.RUN, name, forged)))
-                    .isEqualTo(NodeReply.Status.RETRY);
-            assertThat(send(NodeRequest.about(NodeRequest.Kind.RESTART, name, forged)))
-                    .isNotEqualTo(NodeReply.Status.NONE);
+            assertThat(send(new ChildRequest.Run(name, forged))).isEqualTo(NodeReply.Status.RETRY);
+            assertThat(send(new ChildRequest.Restart(name, forged))).isNotEqualTo(NodeReply.Status.NONE);
         }
 
         assertThat(supervisor.whereis(name)).contains(before);
@@ -75,11 +73,10 @@ class ForgedRequestsTest {
         ChildRef ref = supervisor.startChild(ChildSpec.of(CounterChild.class).name(name));
         ChildInfo before = supervisor.whereis(name).orElseThrow();
 
-        assertThat(send(NodeRequest.claim(name, before.incarnation(), StartReason.FAILOVER)))
+        assertThat(send(new ChildRequest.Claim(name, before.incarnation(), StartReason.FAILOVER)))
                 .isEqualTo(NodeReply.Status.RETRY);
-        send(NodeRequest.compare("", Map.of(name, before.incarnation() + 5)));
-        assertThat(send(NodeRequest.about(NodeRequest.Kind.RUN, name, before.incarnation())))
-                .isEqualTo(NodeReply.Status.RETRY);
+        send(new AuditRequest.Compare("", Map.of(name, before.incarnation() + 5)));
+        assertThat(send(new ChildRequest.Run(name, before.incarnation()))).isEqualTo(NodeReply.Status.RETRY);
         assertThat(ref.<Long>call("incarnation")).isEqualTo(before.incarnation());
         assertThat(supervisor.whereis(name)).contains(before);
         assertThat(CounterChild.EVER_TWO).doesNotContain(name);
@@ -89,11 +86,11 @@ class ForgedRequestsTest {
     void adoptsWaitingChildOnlyWithItsCurrentIncarnation() {
         supervisor.startChild(ChildSpec.of(CounterChild.class).name("waiting").requiredNode("to-come"));
         ChildInfo before = supervisor.whereis("waiting").orElseThrow();
-        assertThat(send(NodeRequest.claim("waiting", before.incarnation() - 1, StartReason.FAILOVER)))
+        assertThat(send(new ChildRequest.Claim("waiting", before.incarnation() - 1, StartReason.FAILOVER)))
                 .isEqualTo(NodeReply.Status.RETRY);
         assertThat(supervisor.whereis("waiting")).contains(before);
 
-        assertThat(send(NodeRequest.claim("waiting", before.incarnation(), StartReason.FAILOVER)))
+        assertThat(send(new ChildRequest.Claim("waiting", before.incarnation(), StartReason.FAILOVER)))
                 .isEqualTo(NodeReply.Status.OK);
         assertThat(supervisor.terminateChild("waiting")).isTrue();
     }
@@ -102,7 +99,8 @@ class ForgedRequestsTest {
     void refusesMoveToUnknownNode() {
         String name = TestCluster.nameWhere("moved-", supervisor::isMine);
         supervisor.startChild(ChildSpec.of(CounterChild.class).name(name));
-        assertThat(send(NodeRequest.move(name, UUID.randomUUID().toString()))).isNotEqualTo(NodeReply.Status.OK);
+        assertThat(send(new ChildRequest.Move(name, UUID.randomUUID().toString())))
+                .isNotEqualTo(NodeReply.Status.OK);
         assertThat(supervisor.whereis(name).orElseThrow().status()).isEqualTo(ChildStatus.RUNNING);
     }
 }

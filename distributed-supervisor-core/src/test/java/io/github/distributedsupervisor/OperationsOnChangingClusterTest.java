@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.operations.ChildPage;
@@ -175,7 +176,7 @@ class OperationsOnChangingClusterTest {
             DistributedSupervisor first = cluster.first();
             // repeated as by a real node, because the other one may not know this member yet
             await().until(() -> {
-                transport.control(cluster.nodes.get(0).id(), NodeRequest.announce(silent.announcement("")));
+                transport.control(cluster.nodes.get(0).id(), new MembershipRequest.Announce(silent.announcement("")));
                 return first.nodes().size() == 3;
             });
             ChildPage page = first.operations().children(ChildQuery.ALL);
@@ -203,9 +204,9 @@ class OperationsOnChangingClusterTest {
         @Override
         public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
             asked.add(request.kind());
-            Announcement announcement = request.announcement();
-            if (announcement != null && request.kind() == NodeRequest.Kind.ANNOUNCE) {
-                replyTo.accept(NodeReply.announced(announcement(announcement.settings())));
+            if (request instanceof MembershipRequest.Announce announce) {
+                replyTo.accept(
+                        NodeReply.announced(announcement(announce.sender().settings())));
             }
         }
 

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.List;
@@ -66,16 +67,16 @@ class RepeatedRequestsTest {
 
     private static void start(String name, UUID id) {
         StoredSpec spec = new StoredSpec("counter", name, NO_ARGUMENTS, Restart.PERMANENT, Shutdown.infinity());
-        assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.OK);
+        assertThat(answer(new ChildRequest.Start(spec, id))).isEqualTo(NodeReply.Status.OK);
     }
 
-    private static NodeRequest startOf(String type, String name) {
-        return NodeRequest.start(
+    private static ChildRequest.Start startOf(String type, String name) {
+        return new ChildRequest.Start(
                 new StoredSpec(type, name, NO_ARGUMENTS, Restart.PERMANENT, Shutdown.infinity()), UUID.randomUUID());
     }
 
     private static NodeRequest terminate(String name, UUID id) {
-        return NodeRequest.about(NodeRequest.Kind.TERMINATE, name, 0, id);
+        return new ChildRequest.Terminate(name, id, 0, 0);
     }
 
     @Test
@@ -94,7 +95,7 @@ class RepeatedRequestsTest {
     void repeatedFailedStartFailsDespiteLaterChild() {
         String name = TestCluster.nameWhere("replaced-", supervisor::isMine);
         StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
-        NodeRequest failing = NodeRequest.start(spec, UUID.randomUUID());
+        NodeRequest failing = new ChildRequest.Start(spec, UUID.randomUUID());
         assertThat(answer(failing)).isEqualTo(NodeReply.Status.FAILED);
 
         start(name, UUID.randomUUID());
@@ -105,10 +106,10 @@ class RepeatedRequestsTest {
     @Test
     void slowChildOfBatchIsAnsweredWhenRepeated() throws Exception {
         HesitantChild.released = new CountDownLatch(1);
-        NodeRequest slow = startOf("hesitant", TestCluster.nameWhere("slow-", supervisor::isMine));
-        NodeRequest fast = startOf("counter", TestCluster.nameWhere("fast-", supervisor::isMine));
+        ChildRequest.Start slow = startOf("hesitant", TestCluster.nameWhere("slow-", supervisor::isMine));
+        ChildRequest.Start fast = startOf("counter", TestCluster.nameWhere("fast-", supervisor::isMine));
         try {
-            await().untilAsserted(() -> assertThat(send(NodeRequest.startMany(List.of(slow, fast)))
+            await().untilAsserted(() -> assertThat(send(new ChildRequest.StartMany(List.of(slow, fast)))
                             .get(10, TimeUnit.SECONDS)
                             .answers())
                     .extracting(NodeReply::status)
@@ -162,13 +163,13 @@ class RepeatedRequestsTest {
                 Runnable::run,
                 new ScheduledThreadPoolExecutor(0),
                 () -> false);
-        assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
+        assertThat(answer(new ChildRequest.Start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
         assertThat(registry.named(Set.of(name))).singleElement().matches(ChildRecord::onlyFailedToStart);
 
         assertThat(answer(terminate(name, id))).isEqualTo(NodeReply.Status.OK);
 
         assertThat(registry.named(Set.of(name))).singleElement().matches(record -> !record.onlyFailedToStart());
-        assertThat(answer(NodeRequest.start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
+        assertThat(answer(new ChildRequest.Start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
     }
 
     @Test
@@ -181,7 +182,7 @@ class RepeatedRequestsTest {
         supervisor.callAsync(name, "crash");
         await().until(() -> STORE.blocked.get() > 0); // the store is saving its record
 
-        CompletableFuture<NodeReply> stopped = send(NodeRequest.about(NodeRequest.Kind.STOP, name, incarnation));
+        CompletableFuture<NodeReply> stopped = send(new ChildRequest.Stop(name, null, incarnation));
         assertThat(supervisor.terminateChild(new ChildId(name, incarnation))).isFalse();
         await().during(Duration.ofMillis(300)).until(() -> !stopped.isDone());
         saving.countDown();

@@ -15,7 +15,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -92,7 +92,7 @@ final class ChildStarter {
     }
 
     private CompletableFuture<ChildRef> start(
-            ChildSpec spec, boolean orGet, CoordinatorClient.Sender remote, Executor completer) {
+            ChildSpec spec, boolean orGet, CoordinatorClient.Sender<ChildRequest.Start> remote, Executor completer) {
         ChildRef ref = refs.apply(spec.name().orElseThrow());
         StoredSpec stored = types.stored(spec, ref.name());
         CompletableFuture<ChildRef> started = new CompletableFuture<>();
@@ -105,7 +105,7 @@ final class ChildStarter {
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
         coordinators
-                .ask(NodeRequest.start(stored, UUID.randomUUID()), timeout, remote)
+                .ask(new ChildRequest.Start(stored, UUID.randomUUID()), timeout, remote)
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             starting.release(size);
@@ -144,7 +144,7 @@ final class ChildStarter {
         if (failure != null && failure.type().equals(ChildRecord.UNREADABLE)) {
             return new ChildStartException("child '" + name + "' was not started: " + failure.message(), failure);
         }
-        String rest = reply.number() == 0 ? ", and nothing remains of it: " : " and is in quarantine: ";
+        String rest = reply.inQuarantine() ? " and is in quarantine: " : ", and nothing remains of it: ";
         String message = "child '" + name + "' did not start" + rest;
         return failure != null && failure.type().equals(UnknownChildTypeException.class.getName())
                 ? new UnknownChildTypeException(spec.type(), message + failure.message())

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.time.Duration;
 import java.util.Set;
@@ -40,8 +41,8 @@ final class CoordinatorClient {
     private volatile boolean closed;
 
     /** Sends a request once to a node. */
-    interface Sender {
-        CompletableFuture<NodeReply> send(String node, NodeRequest request);
+    interface Sender<R extends NodeRequest> {
+        CompletableFuture<NodeReply> send(String node, R request);
     }
 
     /** @param local answers the requests that this node sends to itself */
@@ -57,12 +58,12 @@ final class CoordinatorClient {
     }
 
     /** Sends a request. Completes with the final reply, which is never RETRY, or fails when the time is over. */
-    CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout) {
+    CompletableFuture<NodeReply> ask(ChildRequest.Named request, Duration timeout) {
         return ask(request, timeout, this::send);
     }
 
     /** @param remote sends the first attempt, on the calling thread, if the coordinator is another node */
-    CompletableFuture<NodeReply> ask(NodeRequest request, Duration timeout, Sender remote) {
+    <R extends ChildRequest.Named> CompletableFuture<NodeReply> ask(R request, Duration timeout, Sender<R> remote) {
         CompletableFuture<NodeReply> result = untilClosed(new CompletableFuture<>());
         if (!result.isDone()) {
             attemptSafely(remote, request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
@@ -91,8 +92,8 @@ final class CoordinatorClient {
         }
     }
 
-    private void attempt(
-            Sender remote, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private <R extends ChildRequest.Named> void attempt(
+            Sender<R> remote, R request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         String coordinator = directory.coordinatorOf(request.name());
         if (coordinator == null) {
             String why = directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children";
@@ -141,7 +142,11 @@ final class CoordinatorClient {
     }
 
     private void again(
-            NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result, @Nullable String why) {
+            ChildRequest.Named request,
+            long deadline,
+            long pause,
+            CompletableFuture<NodeReply> result,
+            @Nullable String why) {
         if (Time.SYSTEM.millis() + pause >= deadline) {
             result.completeExceptionally(tooLate(request.kind() + " of child '" + request.name() + "'", why));
             return;
@@ -165,8 +170,8 @@ final class CoordinatorClient {
     }
 
     /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
-    private void attemptSafely(
-            Sender remote, NodeRequest request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+    private <R extends ChildRequest.Named> void attemptSafely(
+            Sender<R> remote, R request, long deadline, long pause, CompletableFuture<NodeReply> result) {
         try {
             attempt(remote, request, deadline, pause, result);
         } catch (Throwable e) {

@@ -14,9 +14,11 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transport.Listing;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -86,14 +88,13 @@ final class DefaultOperations implements SupervisorOperations {
         ChildCounts sum = new ChildCounts(Map.of());
         List<String> unreachable = new ArrayList<>();
         List<SupervisorNode> nodes = parts.directory().nodes();
-        Map<SupervisorNode, NodeReply> replies =
-                gather(NodeRequest.about(NodeRequest.Kind.COUNT, "", 0), nodes, unreachable);
+        Map<SupervisorNode, NodeReply> replies = gather(new Query.Count(), nodes, unreachable);
         for (SupervisorNode node : nodes) {
             NodeReply reply = replies.get(node);
             ChildCounts counts = reply == null ? null : ChildQueries.counts(reply);
             hosted.put(node, counts == null ? -1 : counts.hosted());
             sum = counts == null ? sum : sum.plus(counts);
-            if (reply != null && reply.number() > 0) {
+            if (reply != null && ProcessLoad.isIn(reply)) {
                 load.put(node, ProcessLoad.in(reply));
             }
         }
@@ -122,11 +123,11 @@ final class DefaultOperations implements SupervisorOperations {
         SortedSet<String> names = new TreeSet<>();
         long total = 0;
         boolean more = false;
-        for (NodeReply reply :
-                gather(NodeRequest.list(listing), asked, unreachable).values()) {
-            names.addAll(reply.incarnations().keySet());
-            total += reply.number();
-            more |= reply.incarnations().size() == query.limit();
+        for (NodeReply reply : gather(listing, asked, unreachable).values()) {
+            NodeReply.Page page = NodeReply.Page.of(reply);
+            names.addAll(page.incarnations().keySet());
+            total += page.total();
+            more |= page.incarnations().size() == query.limit();
         }
         List<String> first = names.stream().limit(query.limit()).toList();
         more |= names.size() > query.limit();
@@ -187,7 +188,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     private @Nullable MailboxReport mailbox(ChildRecord record) {
         SupervisorNode host = forecasts.nodeOf(record.host());
-        NodeReply reply = host == null ? null : ask(host, NodeRequest.Kind.INSPECT, record.name());
+        NodeReply reply = host == null ? null : ask(host, new Query.Inspect(record.name()));
         return reply == null ? null : ChildQueries.mailbox(reply);
     }
 
@@ -200,7 +201,7 @@ final class DefaultOperations implements SupervisorOperations {
     public LossForecast ifLost(SupervisorNode node) {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
-        NodeReply reply = ask(there, NodeRequest.Kind.IF_LOST, "");
+        NodeReply reply = ask(there, new Query.IfLost());
         if (reply == null || reply.status() != NodeReply.Status.OK) {
             throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
         }
@@ -248,7 +249,7 @@ final class DefaultOperations implements SupervisorOperations {
     @Override
     public boolean restart(String name) {
         return record(name)
-                .map(record -> done(NodeRequest.about(NodeRequest.Kind.RESTART, name, record.incarnation())))
+                .map(record -> done(new ChildRequest.Restart(name, record.incarnation())))
                 .orElse(false);
     }
 
@@ -256,35 +257,35 @@ final class DefaultOperations implements SupervisorOperations {
     public boolean move(String name, SupervisorNode node) {
         coordinators.requireOpen(); // a closed supervisor knows no nodes
         SupervisorNode there = NodeNames.taking(parts.directory().nodes(), node);
-        return done(NodeRequest.move(ChildSpec.checkName(name), there.id()));
+        return done(new ChildRequest.Move(ChildSpec.checkName(name), there.id()));
     }
 
     @Override
     public boolean unpin(String name) {
-        return done(NodeRequest.about(NodeRequest.Kind.UNPIN, ChildSpec.checkName(name), 0));
+        return done(new ChildRequest.Unpin(ChildSpec.checkName(name)));
     }
 
     @Override
     public boolean runNow(String name, String schedule) {
-        boolean done = done(NodeRequest.runNow(
+        boolean done = done(new ChildRequest.RunNow(
                 ChildSpec.checkName(name), schedule, parts.directory().epochMillis()));
         if (done) { // without this, a sleeping child would wait for the next sweep
-            coordinators.ask(NodeRequest.wake(name, null), settings.startTimeout());
+            coordinators.ask(new ChildRequest.Wake(name, null), settings.startTimeout());
         }
         return done;
     }
 
     @Override
     public boolean pauseSchedules(String name) {
-        return done(NodeRequest.about(NodeRequest.Kind.PAUSE, ChildSpec.checkName(name), 0));
+        return done(new ChildRequest.Pause(ChildSpec.checkName(name)));
     }
 
     @Override
     public boolean resumeSchedules(String name) {
-        return done(NodeRequest.about(NodeRequest.Kind.RESUME, ChildSpec.checkName(name), 0));
+        return done(new ChildRequest.Resume(ChildSpec.checkName(name)));
     }
 
-    private boolean done(NodeRequest request) {
+    private boolean done(ChildRequest.Forwarded request) {
         NodeReply reply = DefaultSupervisor.join(coordinators.ask(request, settings.startTimeout()));
         if (reply.status() == NodeReply.Status.DECLINED) {
             throw new NodeUnavailableException("child '" + request.name() + "' stays as it is: " + reply.text());
@@ -294,18 +295,18 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public void drain(SupervisorNode node) {
-        tell(node, NodeRequest.Kind.DRAIN, "drained");
+        tell(node, new ChildRequest.Drain(), "drained");
     }
 
     @Override
     public void undrain(SupervisorNode node) {
-        tell(node, NodeRequest.Kind.UNDRAIN, "undrained");
+        tell(node, new ChildRequest.Undrain(), "undrained");
     }
 
-    private void tell(SupervisorNode node, NodeRequest.Kind change, String done) {
+    private void tell(SupervisorNode node, ChildRequest change, String done) {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
-        NodeReply reply = ask(there, change, "");
+        NodeReply reply = ask(there, change);
         if (reply == null || reply.status() != NodeReply.Status.OK) {
             String why = reply == null ? "it did not answer; look whether it happens all the same" : reply.text();
             throw new NodeUnavailableException("node '" + there.name() + "' is not " + done + ": " + why);
@@ -315,9 +316,8 @@ final class DefaultOperations implements SupervisorOperations {
     // ---- helpers
 
     /** Asks one node. Returns null when it does not answer in time. */
-    private @Nullable NodeReply ask(SupervisorNode node, NodeRequest.Kind kind, String child) {
-        return gather(NodeRequest.about(kind, child, 0), List.of(node), new ArrayList<>())
-                .get(node);
+    private @Nullable NodeReply ask(SupervisorNode node, NodeRequest request) {
+        return gather(request, List.of(node), new ArrayList<>()).get(node);
     }
 
     /** Returns the replies that arrive in time. Adds the names of the other nodes to {@code unreachable}. */

@@ -33,7 +33,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -161,7 +161,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
      * is no such child.
      */
     CompletableFuture<NodeReply> wake(String child) {
-        return coordinators.ask(NodeRequest.wake(child, parts.types().onDemand(child)), settings.startTimeout());
+        return coordinators.ask(new ChildRequest.Wake(child, parts.types().onDemand(child)), settings.startTimeout());
     }
 
     @Override
@@ -171,7 +171,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 .filter(record -> record.phase() == Phase.QUARANTINED)
                 .map(ChildRecord::startId)
                 .orElse(null);
-        NodeRequest request = NodeRequest.about(NodeRequest.Kind.RELEASE_FROM_QUARANTINE, child, 0, seen);
+        ChildRequest.Named request = new ChildRequest.ReleaseFromQuarantine(child, seen);
         return isDone(child, join(coordinators.ask(request, settings.startTimeout())));
     }
 
@@ -202,7 +202,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                     .confirmedRecord(child, until(deadline))
                     .filter(record -> incarnation == 0 || record.incarnation() == incarnation)
                     .orElse(null);
-            reply = join(coordinators.ask(NodeRequest.terminate(child, seen, incarnation), until(deadline)));
+            reply = join(coordinators.ask(ChildRequest.Terminate.of(child, seen, incarnation), until(deadline)));
         } while (reply.status() == NodeReply.Status.TAKEN); // the child was started after its record was read
         return isDone(child, reply);
     }

@@ -7,12 +7,15 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.coordinator.ActionRunner;
+import io.github.distributedsupervisor.internal.coordinator.AuditRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Auditor;
 import io.github.distributedsupervisor.internal.coordinator.ChildDifferences;
 import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
+import io.github.distributedsupervisor.internal.coordinator.ChildRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Claims;
 import io.github.distributedsupervisor.internal.coordinator.CoordinatedRecords;
 import io.github.distributedsupervisor.internal.coordinator.Coordinator;
+import io.github.distributedsupervisor.internal.coordinator.MembershipRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.OpenRequests;
 import io.github.distributedsupervisor.internal.coordinator.OperatorRequests;
 import io.github.distributedsupervisor.internal.coordinator.PoisonRecords;
@@ -90,18 +93,20 @@ public class NodeParts {
         LeaseRelay relay = new LeaseRelay(context, leaseThread);
         this.requests = new RequestHandler(
                 host,
-                coordinator,
-                claims,
-                runner,
-                operators,
-                queries,
-                unsaved,
-                drainAsAsked,
-                undrainAsAsked,
-                directory,
-                guard,
-                relay,
-                open);
+                new ChildRequestHandler(
+                        host,
+                        coordinator,
+                        claims,
+                        runner,
+                        operators,
+                        unsaved,
+                        drainAsAsked,
+                        undrainAsAsked,
+                        guard,
+                        open),
+                new MembershipRequestHandler(directory, guard, relay),
+                new AuditRequestHandler(runner, queries),
+                queries);
         Runnable stopChildren = () -> {
             threads.control().execute(() -> {
                 runner.expectAgain(host.snapshot());

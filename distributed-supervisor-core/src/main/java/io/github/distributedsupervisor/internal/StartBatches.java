@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.internal;
 
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Collects starts, and sends those for the same node as one request. One thread at a time. */
@@ -15,16 +14,16 @@ final class StartBatches {
     static final int MOST_STARTS = 128;
     static final int MOST_BYTES = 64 << 10;
 
-    private final CoordinatorClient.Sender sender;
+    private final CoordinatorClient.Sender<ChildRequest> sender;
     private final Map<String, Batch> unsent = new HashMap<>();
 
     private static final class Batch {
-        final List<NodeRequest> starts = new ArrayList<>();
+        final List<ChildRequest.Start> starts = new ArrayList<>();
         final CompletableFuture<List<NodeReply>> answers = new CompletableFuture<>();
         int bytes;
     }
 
-    StartBatches(CoordinatorClient.Sender sender) {
+    StartBatches(CoordinatorClient.Sender<ChildRequest> sender) {
         this.sender = sender;
     }
 
@@ -32,8 +31,8 @@ final class StartBatches {
      * Adds a start to the next request for a node. The answer is RETRY when the child starts more slowly than the others,
      * or when that request fails, for example because the node has an older version.
      */
-    CompletableFuture<NodeReply> add(String node, NodeRequest start) {
-        int bytes = Objects.requireNonNull(start.spec()).arguments().length;
+    CompletableFuture<NodeReply> add(String node, ChildRequest.Start start) {
+        int bytes = start.spec().arguments().length;
         if (bytes >= MOST_BYTES) {
             return sender.send(node, start);
         }
@@ -57,7 +56,7 @@ final class StartBatches {
 
     private void send(String node, Batch batch) {
         try {
-            sender.send(node, NodeRequest.startMany(batch.starts))
+            sender.send(node, new ChildRequest.StartMany(batch.starts))
                     .whenCompleteAsync(
                             (reply, failure) -> batch.answers.complete(reply == null ? List.of() : reply.answers()),
                             Runnable::run);

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,15 +19,15 @@ class StartBatchesTest {
     private final CompletableFuture<NodeReply> reply = new CompletableFuture<>();
     private final StartBatches batches = new StartBatches((node, request) -> {
         sent.add(node + ": "
-                + (request.starts().isEmpty()
-                        ? request.kind()
-                        : request.starts().size()));
+                + (request instanceof ChildRequest.StartMany many
+                        ? many.starts().size()
+                        : request.kind()));
         return reply;
     });
 
     private CompletableFuture<NodeReply> add(String node, int bytes) {
         StoredSpec spec = new StoredSpec("type", "name", new byte[bytes], Restart.PERMANENT, Shutdown.infinity());
-        return batches.add(node, NodeRequest.start(spec, UUID.randomUUID()));
+        return batches.add(node, new ChildRequest.Start(spec, UUID.randomUUID()));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.RemovedException;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.time.Duration;
@@ -294,12 +295,12 @@ public final class LeaseKeeper {
         if (relay.ask(urgent, nodes -> isEnough(nodes, round))) {
             return peers.keySet();
         }
-        NodeRequest request = NodeRequest.lease(directory.own());
+        NodeRequest request = new MembershipRequest.AskLease(directory.own());
         peers.forEach((peer, address) -> transport
                 .control(peer, request)
                 .whenCompleteAsync(
                         (reply, failure) -> {
-                            if (reply != null && reply.number() > 0) {
+                            if (reply != null && reply.confirmedBefore()) {
                                 guard.meetsConfirmed(peer);
                             }
                             if (failure instanceof RemovedException && formerPeers.include(peer)) {
@@ -399,7 +400,7 @@ public final class LeaseKeeper {
                 outOfPatience ? null : retries.nextToTry(directory.electorate().keySet(), lastConfirmedBy);
         if (peer != null) {
             transport
-                    .control(peer, NodeRequest.lease(directory.own()))
+                    .control(peer, new MembershipRequest.AskLease(directory.own()))
                     .thenAcceptAsync(
                             reply -> {
                                 if (confirms(reply)) {

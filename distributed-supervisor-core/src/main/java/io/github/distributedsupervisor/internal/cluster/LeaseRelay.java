@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class LeaseRelay {
     /** How many rounds are still direct ones, because the relay has failed. */
     private int directRounds;
 
-    private record Waiting(@Nullable UUID digest, Consumer<NodeReply> replyTo) {}
+    private record Waiting(UUID digest, Consumer<NodeReply> replyTo) {}
 
     /** @param thread the thread of the {@link LeaseKeeper} */
     public LeaseRelay(NodeContext context, ScheduledExecutorService thread) {
@@ -75,14 +76,13 @@ public final class LeaseRelay {
         }
         Announcement own = own();
         transport
-                .control(roster.relay(), NodeRequest.relayLease(own, roster.digest()))
+                .control(roster.relay(), new MembershipRequest.RelayLease(own, roster.digest()))
                 .thenAcceptAsync(
                         reply -> {
                             if (reply.status() == NodeReply.Status.OK) {
                                 directory.learn(Objects.requireNonNull(reply.announcement()));
                                 directory.majorityAgrees(true);
-                                succeeded.set(
-                                        counts.test(roster.decode(Objects.requireNonNull(reply.text()), own.node())));
+                                succeeded.set(counts.test(roster.decode(reply.confirmedBy(), own.node())));
                             }
                         },
                         Runnable::run);
@@ -107,8 +107,8 @@ public final class LeaseRelay {
     }
 
     /** Keeps the request of a node for the next bulletin. Any thread. */
-    public void relay(NodeRequest request, Consumer<NodeReply> replyTo) {
-        Announcement sender = Objects.requireNonNull(request.announcement());
+    public void relay(MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
+        Announcement sender = request.sender();
         if (!directory.isMember(sender.node())) {
             replyTo.accept(NodeReply.RETRY);
             return;
@@ -119,7 +119,7 @@ public final class LeaseRelay {
             if (waiting.isEmpty()) {
                 thread.schedule(this::sendBulletin, gatherMillis, TimeUnit.MILLISECONDS);
             }
-            earlier = waiting.put(sender.node(), new Waiting(request.id(), replyTo));
+            earlier = waiting.put(sender.node(), new Waiting(request.digest(), replyTo));
         }
         if (earlier != null) {
             earlier.replyTo().accept(NodeReply.RETRY);
@@ -144,7 +144,7 @@ public final class LeaseRelay {
             }
         });
         if (roster != null && !senders.isEmpty()) {
-            collect(roster, NodeRequest.bulletin(roster.encode(senders.keySet()), roster.digest()))
+            collect(roster, new MembershipRequest.Bulletin(roster.encode(senders.keySet()), roster.digest()))
                     .thenAcceptAsync(
                             reply -> senders.values().forEach(replyTo -> replyTo.accept(reply)), Runnable::run);
         }
@@ -178,14 +178,14 @@ public final class LeaseRelay {
     }
 
     /** Answers a bulletin with OK if this node confirms all leases in it. Any thread. */
-    public NodeReply confirm(NodeRequest bulletin) {
+    public NodeReply confirm(MembershipRequest.Bulletin bulletin) {
         Roster roster = directory.roster();
-        if (roster == null || !roster.digest().equals(bulletin.id())) {
+        if (roster == null || !roster.digest().equals(bulletin.digest())) {
             return NodeReply.NONE;
         }
         Set<String> members = directory.members();
         boolean all = true;
-        for (String sender : roster.decode(bulletin.name(), directory.self())) {
+        for (String sender : roster.decode(bulletin.senders(), directory.self())) {
             all &= guard.confirm(sender, NodeState.READY, members);
         }
         return all ? NodeReply.ok(0) : NodeReply.NONE;

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
@@ -193,7 +194,7 @@ public class NodeDirectory {
     }
 
     private CompletableFuture<@Nullable Void> exchangeWith(Stream<String> members, Announcement own) {
-        CompletableFuture<@Nullable Void> answered = tell(members, NodeRequest.announce(own), this::learn);
+        CompletableFuture<@Nullable Void> answered = tell(members, new MembershipRequest.Announce(own), this::learn);
         prune();
         guard.remember(otherMembers().filter(this::mayTakePart).collect(Collectors.toSet()), partitions.members());
         announceUp(own);
@@ -243,7 +244,7 @@ public class NodeDirectory {
     public void askNewMembers() {
         tell(
                 otherMembers().filter(member -> known.of(member) == null),
-                NodeRequest.announce(own()),
+                new MembershipRequest.Announce(own()),
                 (member, reply) -> {
                     learn(member, reply);
                     electorate();
@@ -338,7 +339,7 @@ public class NodeDirectory {
 
     /** Tells the other nodes that this node will shut down. Completes when all have answered or cannot be reached. */
     public CompletableFuture<@Nullable Void> announceTermination(String reason, Map<String, ChildStatus> children) {
-        return tell(otherMembers(), NodeRequest.terminating(own(), reason, children), (member, reply) -> {});
+        return tell(otherMembers(), new MembershipRequest.Terminating(own(), reason, children), (member, reply) -> {});
     }
 
     /** Tells listeners that another node is about to shut down. */

@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -277,7 +277,7 @@ public final class ActionRunner {
             context.peers()
                     .ask(
                             request.host(),
-                            NodeRequest.release(record.name(), record.incarnation(), request.target()),
+                            new ChildRequest.Release(record.name(), record.incarnation(), request.target()),
                             done);
         }
     }

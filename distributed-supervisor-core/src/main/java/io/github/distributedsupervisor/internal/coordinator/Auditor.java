@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ public final class Auditor {
         Map<String, Long> own = byHost.remove(view.self());
         Map<String, CompletableFuture<NodeReply>> answers = new HashMap<>();
         byHost.forEach((node, names) ->
-                answers.put(node, requests.answer(node, NodeRequest.compare(view.self(), names), ANSWER_MILLIS)));
+                answers.put(node, requests.answer(node, new AuditRequest.Compare(view.self(), names), ANSWER_MILLIS)));
         if (underWay.compareAndSet(false, true)) {
             CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
                     .whenCompleteAsync(

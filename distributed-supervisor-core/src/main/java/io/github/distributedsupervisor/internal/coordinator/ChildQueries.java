@@ -7,9 +7,10 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.Listing;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
@@ -19,7 +20,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -65,8 +65,8 @@ public final class ChildQueries {
     /**
      * Answers COMPARE with the differences between the children of this node and those that the coordinator expects.
      */
-    void compare(NodeRequest request, Consumer<NodeReply> replyTo) {
-        long bytes = request.numbers().keySet().stream()
+    void compare(AuditRequest.Compare request, Consumer<NodeReply> replyTo) {
+        long bytes = request.incarnations().keySet().stream()
                 .mapToLong(name -> ENTRY_BYTES + name.length())
                 .sum();
         if (waitingBytes.get() > COMPARISON_BYTES) {
@@ -91,36 +91,30 @@ public final class ChildQueries {
         }
     }
 
-    private NodeReply differences(NodeRequest request) {
+    private NodeReply differences(AuditRequest.Compare request) {
         try {
-            String coordinator = Objects.requireNonNull(request.node());
-            return NodeReply.collected(childDifferences.find(coordinator, request.numbers()));
+            return NodeReply.collected(childDifferences.find(request.coordinator(), request.incarnations()));
         } catch (RuntimeException e) { // for example because Hazelcast has shut down
             return NodeReply.RETRY;
         }
     }
 
-    /** Answers LIST, COUNT, INSPECT and IF_LOST. Returns false for other requests. */
-    boolean answer(NodeRequest request, Consumer<NodeReply> replyTo) {
-        switch (request.kind()) {
-            case LIST, COUNT, INSPECT, IF_LOST -> {
-                answerOn(context.threads().queries(), () -> answerTo(request), replyTo);
-                return true;
-            }
-            default -> {
-                return false;
-            }
-        }
+    /** Answers on the threads for queries. */
+    void handle(Query request, Consumer<NodeReply> replyTo) {
+        answerOn(context.threads().queries(), () -> answerTo(request), replyTo);
     }
 
-    private NodeReply answerTo(NodeRequest request) {
+    private NodeReply answerTo(Query request) {
         try {
-            return switch (request.kind()) {
-                case LIST -> list(Objects.requireNonNull(request.listing()));
-                case COUNT -> NodeReply.collected(encode(host.catalog.counts()), load.next());
-                case IF_LOST -> ifLost();
-                default -> inspect(request.name());
-            };
+            if (request instanceof Listing listing) {
+                return list(listing);
+            } else if (request instanceof Query.Count) {
+                return NodeReply.collected(encode(host.catalog.counts()), load.next());
+            } else if (request instanceof Query.IfLost) {
+                return ifLost();
+            } else {
+                return inspect(((Query.Inspect) request).name());
+            }
         } catch (RuntimeException e) {
             LOG.error("request {} failed", request.kind(), e);
             return NodeReply.RETRY;
@@ -128,7 +122,7 @@ public final class ChildQueries {
     }
 
     private NodeReply list(Listing listing) {
-        return NodeReply.collected(host.catalog.list(listing), host.catalog.total(listing));
+        return new NodeReply.Page(host.catalog.list(listing), host.catalog.total(listing)).toReply();
     }
 
     private NodeReply inspect(String name) {

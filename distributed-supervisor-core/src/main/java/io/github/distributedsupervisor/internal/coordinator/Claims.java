@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +46,7 @@ public final class Claims {
         if (node.equals(directory.self())) {
             claimIfFree(name, incarnation, reason, replyTo);
         } else {
-            context.peers().ask(node, NodeRequest.claim(name, incarnation, reason), replyTo);
+            context.peers().ask(node, new ChildRequest.Claim(name, incarnation, reason), replyTo);
         }
     }
 

@@ -18,7 +18,7 @@ import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -265,13 +265,12 @@ public final class Coordinator {
             host.begin(record, StartReason.FIRST, replyTo);
         } else {
             taken.started(record.name(), time.millis());
-            context.peers()
-                    .ask(node, NodeRequest.about(NodeRequest.Kind.RUN, record.name(), record.incarnation()), reply -> {
-                        if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
-                            records.giveBack(record);
-                        }
-                        replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
-                    });
+            context.peers().ask(node, new ChildRequest.Run(record.name(), record.incarnation()), reply -> {
+                if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
+                    records.giveBack(record);
+                }
+                replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
+            });
         }
     }
 
@@ -356,11 +355,7 @@ public final class Coordinator {
         if (node.equals(directory.self())) {
             host.stops.terminate(record.name(), record.startId(), incarnation, notThere);
         } else {
-            context.peers()
-                    .ask(
-                            node,
-                            NodeRequest.about(NodeRequest.Kind.STOP, record.name(), incarnation, record.startId()),
-                            notThere);
+            context.peers().ask(node, new ChildRequest.Stop(record.name(), record.startId(), incarnation), notThere);
         }
     }
 

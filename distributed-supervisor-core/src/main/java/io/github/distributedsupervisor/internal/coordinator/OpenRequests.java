@@ -74,12 +74,10 @@ public final class OpenRequests {
      * Handles several requests, and replies once with all answers. A request that takes much longer than the first
      * one is answered with RETRY, so that it does not delay the others. It continues nevertheless.
      */
-    void runAll(
-            List<NodeRequest> requests,
-            BiConsumer<NodeRequest, Consumer<NodeReply>> handler,
-            Consumer<NodeReply> replyTo) {
+    <R extends NodeRequest> void runAll(
+            List<R> requests, BiConsumer<R, Consumer<NodeReply>> handler, Consumer<NodeReply> replyTo) {
         List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
-        for (NodeRequest request : requests) {
+        for (R request : requests) {
             CompletableFuture<NodeReply> answer = new CompletableFuture<>();
             answers.add(answer);
             handler.accept(request, answer::complete);

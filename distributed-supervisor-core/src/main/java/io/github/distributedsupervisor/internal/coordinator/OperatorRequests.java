@@ -12,7 +12,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -41,7 +41,7 @@ public final class OperatorRequests {
     }
 
     /** Handles a request. Answers NONE when there is no such child, or when the request cannot be applied to it. */
-    void handle(NodeRequest request, Consumer<NodeReply> replyTo) {
+    void handle(ChildRequest.Forwarded request, Consumer<NodeReply> replyTo) {
         HostedChild child = host.find(request.name());
         if (child != null) {
             here(request, child, replyTo);
@@ -72,23 +72,23 @@ public final class OperatorRequests {
                 && context.guard().isClear(members);
     }
 
-    private void here(NodeRequest request, HostedChild child, Consumer<NodeReply> replyTo) {
+    private void here(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
         if (child.stage == HostedChild.Stage.LEAVING) {
             replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             child.whenSettled(() -> handle(request, replyTo));
-        } else if (request.kind() == NodeRequest.Kind.RESTART) {
-            restart(request, child, replyTo);
-        } else if (request.kind() == NodeRequest.Kind.MOVE) {
-            move(request, child, replyTo);
-        } else if (request.kind() != NodeRequest.Kind.UNPIN) {
+        } else if (request instanceof ChildRequest.Restart restart) {
+            restart(restart, child, replyTo);
+        } else if (request instanceof ChildRequest.Move move) {
+            move(move, child, replyTo);
+        } else if (!(request instanceof ChildRequest.Unpin)) {
             plan(request, child, replyTo);
         } else {
             pin(child, null, replyTo, () -> replyTo.accept(NodeReply.ok(child.record.incarnation())));
         }
     }
 
-    private void plan(NodeRequest request, HostedChild child, Consumer<NodeReply> replyTo) {
+    private void plan(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
         if (planned(request, child.record.spec()) == null) {
             replyTo.accept(NodeReply.NONE);
             return;
@@ -101,27 +101,27 @@ public final class OperatorRequests {
     }
 
     /** The spec after RUN_NOW, PAUSE or RESUME; null when it has no such schedule or reminder. */
-    private static @Nullable StoredSpec planned(NodeRequest request, StoredSpec spec) {
-        if (request.kind() == NodeRequest.Kind.RUN_NOW) {
-            return RunPlanner.runNow(spec, Objects.requireNonNull(request.node()), request.number());
+    private static @Nullable StoredSpec planned(ChildRequest.Forwarded request, StoredSpec spec) {
+        if (request instanceof ChildRequest.RunNow run) {
+            return RunPlanner.runNow(spec, run.schedule(), run.epochMillis());
         }
-        return spec.runs().isEmpty() && !spec.paused() ? null : spec.paused(request.kind() == NodeRequest.Kind.PAUSE);
+        return spec.runs().isEmpty() && !spec.paused() ? null : spec.paused(request instanceof ChildRequest.Pause);
     }
 
-    private void restart(NodeRequest request, HostedChild child, Consumer<NodeReply> replyTo) {
-        if (child.record.incarnation() > request.number()) {
+    private void restart(ChildRequest.Restart request, HostedChild child, Consumer<NodeReply> replyTo) {
+        if (child.record.incarnation() > request.incarnation()) {
             replyTo.accept(NodeReply.ok(child.record.incarnation())); // a repeated request: it has restarted
-        } else if (child.record.incarnation() < request.number()) {
+        } else if (child.record.incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
             host.stops.release(child.name, child.record.incarnation(), directory.self(), true, replyTo);
         }
     }
 
-    private void move(NodeRequest request, HostedChild child, Consumer<NodeReply> replyTo) {
-        String target = request.node();
+    private void move(ChildRequest.Move request, HostedChild child, Consumer<NodeReply> replyTo) {
+        String target = request.target();
         NodePin pin = pinTo(target, child.record);
-        if (target == null || pin == null) {
+        if (pin == null) {
             replyTo.accept(unavailable());
             return;
         }
@@ -138,31 +138,28 @@ public final class OperatorRequests {
         host.change(child, record -> record.pinned(pin), then, () -> replyTo.accept(NodeReply.RETRY));
     }
 
-    private void nowhere(NodeRequest request, ChildRecord record, Consumer<NodeReply> replyTo) {
-        switch (request.kind()) {
-            case RESTART -> {
-                String target = record.target();
-                boolean restarting = target != null && directory.view().alive(target);
-                replyTo.accept(restarting ? NodeReply.ok(record.incarnation()) : NodeReply.NONE);
+    private void nowhere(ChildRequest.Forwarded request, ChildRecord record, Consumer<NodeReply> replyTo) {
+        if (request instanceof ChildRequest.Restart) {
+            String target = record.target();
+            boolean restarting = target != null && directory.view().alive(target);
+            replyTo.accept(restarting ? NodeReply.ok(record.incarnation()) : NodeReply.NONE);
+        } else if (request instanceof ChildRequest.Move move) {
+            NodePin pin = pinTo(move.target(), record);
+            if (pin == null) {
+                replyTo.accept(unavailable());
+            } else {
+                records.write(record, record.pinned(pin), replyTo);
             }
-            case MOVE -> {
-                NodePin pin = pinTo(request.node(), record);
-                if (pin == null) {
-                    replyTo.accept(unavailable());
-                } else {
-                    records.write(record, record.pinned(pin), replyTo);
-                }
-            }
-            case UNPIN -> records.write(record, record.pinned(null), replyTo);
-            default -> {
-                StoredSpec planned = planned(request, record.spec());
-                if (planned == null) {
-                    replyTo.accept(NodeReply.NONE);
-                } else if (request.kind() == NodeRequest.Kind.RUN_NOW && record.phase() == Phase.QUARANTINED) {
-                    replyTo.accept(NodeReply.declined("it is in quarantine; release it first"));
-                } else {
-                    records.write(record, record.withSpec(planned), replyTo);
-                }
+        } else if (request instanceof ChildRequest.Unpin) {
+            records.write(record, record.pinned(null), replyTo);
+        } else {
+            StoredSpec planned = planned(request, record.spec());
+            if (planned == null) {
+                replyTo.accept(NodeReply.NONE);
+            } else if (request instanceof ChildRequest.RunNow && record.phase() == Phase.QUARANTINED) {
+                replyTo.accept(NodeReply.declined("it is in quarantine; release it first"));
+            } else {
+                records.write(record, record.withSpec(planned), replyTo);
             }
         }
     }
@@ -171,7 +168,7 @@ public final class OperatorRequests {
      * A pin to the given node. It is required if the current pin is required. Null when the node cannot run the child
      * now.
      */
-    private @Nullable NodePin pinTo(@Nullable String target, ChildRecord record) {
+    private @Nullable NodePin pinTo(String target, ChildRecord record) {
         List<SupervisorNode> nodes = directory.nodes();
         NodePin present = record.spec().pin();
         boolean required = present != null && present.required();

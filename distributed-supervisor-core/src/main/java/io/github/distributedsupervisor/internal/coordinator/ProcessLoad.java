@@ -39,7 +39,12 @@ public final class ProcessLoad {
         return 1 + Math.round(UNIT * Math.min(1, cores / Runtime.getRuntime().availableProcessors()));
     }
 
-    /** The load in an answer, from 0 to 1. The number in the answer must not be 0. */
+    /** Whether the node that answered knows its load. */
+    public static boolean isIn(NodeReply reply) {
+        return reply.number() > 0;
+    }
+
+    /** The load in an answer, from 0 to 1. Only if it {@link #isIn is in it}. */
     public static double in(NodeReply reply) {
         return (reply.number() - 1) / UNIT;
     }

@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,11 +80,12 @@ final class Takeover {
         }
         Map<String, Long> names = new HashMap<>();
         slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
+        AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), 0);
         long askedAt = host.time.millis();
         List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
         for (String node : view.states().keySet()) {
             if (!node.equals(view.self()) && view.stateOf(node) != NodeState.ABSENT) {
-                answers.add(context.peers().answer(node, NodeRequest.askTakeover(names, view.members()), answerMillis));
+                answers.add(context.peers().answer(node, question, answerMillis));
             }
         }
         return allOf(answers)
@@ -114,8 +115,9 @@ final class Takeover {
         Set<String> running = new HashSet<>(running(names).keySet());
         long holdMillis = guard.giveUp(members);
         for (NodeReply reply : answers) {
-            running.addAll(reply.incarnations().keySet());
-            holdMillis = Math.max(holdMillis, reply.number());
+            NodeReply.TakeoverAnswer answer = NodeReply.TakeoverAnswer.of(reply);
+            running.addAll(answer.running().keySet());
+            holdMillis = Math.max(holdMillis, answer.holdMillis());
         }
         if (!guard.isQuorum(1 + answers.size())) {
             // no retry: without a quorum, this node loses its lease too
@@ -150,9 +152,9 @@ final class Takeover {
     }
 
     /** Answers the question of another node. Any thread. */
-    NodeReply answer(NodeRequest question) {
+    NodeReply answer(AuditRequest.AskTakeover question) {
         long hold = guard.giveUp(question.members());
-        return NodeReply.collected(running(question.numbers()), hold);
+        return new NodeReply.TakeoverAnswer(running(question.incarnations()), hold).toReply();
     }
 
     /**

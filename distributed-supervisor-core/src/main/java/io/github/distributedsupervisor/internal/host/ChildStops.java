@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -318,7 +319,7 @@ public final class ChildStops {
                         queue.ended(child.name);
                     } else {
                         NodeRequest claim =
-                                NodeRequest.claim(child.name, child.record.incarnation(), StartReason.HANDOFF);
+                                new ChildRequest.Claim(child.name, child.record.incarnation(), StartReason.HANDOFF);
                         peers.apply(target, claim)
                                 .whenCompleteAsync((reply, failure) -> queue.ended(child.name), Runnable::run);
                     }

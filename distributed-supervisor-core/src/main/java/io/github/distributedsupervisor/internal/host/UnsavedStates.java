@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -168,7 +168,7 @@ public final class UnsavedStates {
             if (node.equals(context.directory().self())) {
                 tell(name, state.state(), state.common(), told);
             } else if (asking.add(name)) { // one request at a time, because each merges the state
-                context.peers().ask(node, NodeRequest.mergeState(name, state.state(), state.common()), reply -> {
+                context.peers().ask(node, new ChildRequest.MergeState(name, state.state(), state.common()), reply -> {
                     asking.remove(name);
                     told.accept(reply);
                 });

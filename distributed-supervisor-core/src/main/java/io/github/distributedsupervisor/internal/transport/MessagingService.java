@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,8 +50,8 @@ final class MessagingService {
         Attached attached = supervisors.get(supervisor);
         if (attached == null) {
             // this member runs no children and coordinates none, so a request to a coordinator must go to another node
-            boolean ofHost = request.name().isEmpty() || request.kind() == NodeRequest.Kind.RUN;
-            return CompletableFuture.completedFuture(ofHost ? NodeReply.NONE : NodeReply.RETRY);
+            boolean elsewhere = request instanceof ChildRequest.Named && !(request instanceof ChildRequest.Run);
+            return CompletableFuture.completedFuture(elsewhere ? NodeReply.RETRY : NodeReply.NONE);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();
         attached.asked().add(answer);

@@ -3,16 +3,16 @@ package io.github.distributedsupervisor.internal.transport;
 import io.github.distributedsupervisor.ChildFailure;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a {@link NodeRequest}.
  *
  * @param status the result
- * @param number an incarnation or a total number; in answers to ASK_TAKEOVER the milliseconds to wait; in answers to
- *     COUNT the load of the process; in answers to LEASE 1 if a quorum has ever confirmed the node that replies;
- *     otherwise 0
- * @param text a readable reason; in answers to RELAY_LEASE the nodes that have confirmed the lease
+ * @param number an incarnation, unless a method or a record of this class reads it as something else; in answers to
+ *     COUNT the load of the process
+ * @param text a readable reason, or {@link #confirmedBy}
  * @param failure the exception of a child that did not start
  * @param incarnations incarnations by the names of children; other numbers in answers to COUNT, INSPECT and IF_LOST
  * @param announcement the state of the node that replies
@@ -94,10 +94,7 @@ public record NodeReply(
         return new NodeReply(Status.DECLINED, 0, reason, null, Map.of(), null);
     }
 
-    /**
-     * An answer with numbers by name, and one more number. In answers to ASK_TAKEOVER, that number says for how many
-     * milliseconds lost nodes may still run their children.
-     */
+    /** An answer with numbers by name, and one more number. */
     public static NodeReply collected(Map<String, Long> incarnations, long number) {
         return new NodeReply(Status.OK, number, null, null, incarnations, null);
     }
@@ -130,5 +127,54 @@ public record NodeReply(
 
     public static NodeReply announced(Announcement announcement) {
         return new NodeReply(Status.OK, 0, null, null, Map.of(), announcement);
+    }
+
+    /** In an answer to LEASE: whether a quorum has ever confirmed the node that replies. */
+    public boolean confirmedBefore() {
+        return number > 0;
+    }
+
+    /** In an OK to RELAY_LEASE: the nodes that have confirmed the lease, as the roster encodes them. */
+    public String confirmedBy() {
+        return Objects.requireNonNull(text);
+    }
+
+    /** In a FAILED to START: whether the child is in quarantine, so that its name stays taken. */
+    public boolean inQuarantine() {
+        return number != 0;
+    }
+
+    /**
+     * The answer to ASK_TAKEOVER.
+     *
+     * @param running the incarnations of those children in the question that the node runs or is claiming
+     * @param holdMillis for how long lost nodes may still run their children
+     */
+    public record TakeoverAnswer(Map<String, Long> running, long holdMillis) {
+
+        public static TakeoverAnswer of(NodeReply reply) {
+            return new TakeoverAnswer(reply.incarnations, reply.number);
+        }
+
+        public NodeReply toReply() {
+            return collected(running, holdMillis);
+        }
+    }
+
+    /**
+     * The answer to LIST.
+     *
+     * @param incarnations of the first children that match, by their names
+     * @param total how many children match
+     */
+    public record Page(Map<String, Long> incarnations, long total) {
+
+        public static Page of(NodeReply reply) {
+            return new Page(reply.incarnations, reply.number);
+        }
+
+        public NodeReply toReply() {
+            return collected(incarnations, total);
+        }
     }
 }

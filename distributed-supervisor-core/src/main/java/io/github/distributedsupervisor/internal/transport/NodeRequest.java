@@ -4,240 +4,263 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request from the supervisor of one node to that of another. All requests are idempotent and can be repeated.
+ * A request from the supervisor of one node to that of another. All requests are idempotent and can be repeated. Each
+ * belongs to one of four families, and each family has one handler. {@link WireNodeRequest} defines their bytes.
  *
- * @param kind the kind of request
- * @param name the name of the child; in TERMINATING the reason; in BULLETIN the nodes that ask; empty if there is none
- * @param number an incarnation; 0 for any; in RUN_NOW the time of the request in epoch millis
- * @param node the id of a node; in RUN_NOW the name of the schedule or reminder; in ASK_TAKEOVER the ids of all members
- *     that the sender sees, separated by spaces
- * @param id the id of the start request that created the child. It stays the same when the child restarts or moves, but
- *     a later child with the same name has another id. In RELAY_LEASE and BULLETIN the digest of the nodes that the sender knows
- * @param spec the child to start
- * @param numbers a number for each child, by name: its incarnation; in TERMINATING the ordinal of its status; in CLAIM
- *     the ordinal of the reason
- * @param announcement the state of the sender
- * @param listing the children to list
- * @param states in MERGE_STATE the last state of the stopped instance, then, if known, the state that both instances
- *     started from
- * @param starts in START_MANY the requests of the kind START
+ * <p>A {@code startId} is the id of the start request that created a child. It stays the same when the child restarts
+ * or moves, but a later child with the same name has another id.
  */
-public record NodeRequest(
-        Kind kind,
-        String name,
-        long number,
-        @Nullable String node,
-        @Nullable UUID id,
-        @Nullable StoredSpec spec,
-        Map<String, Long> numbers,
-        @Nullable Announcement announcement,
-        @Nullable Listing listing,
-        List<byte[]> states,
-        List<NodeRequest> starts) {
+public sealed interface NodeRequest {
 
-    /** Without a listing, states and starts. */
-    public NodeRequest(
-            Kind kind,
-            String name,
-            long number,
-            @Nullable String node,
-            @Nullable UUID id,
-            @Nullable StoredSpec spec,
-            Map<String, Long> numbers,
-            @Nullable Announcement announcement) {
-        this(kind, name, number, node, id, spec, numbers, announcement, null, List.of(), List.of());
+    default Kind kind() {
+        return Objects.requireNonNull(Kind.OF_CLASS.get(getClass()));
     }
 
-    /** The kind of a request. Sent by ordinal: add new values only at the end. */
-    public enum Kind {
-        /** To a coordinator: start {@code spec} unless the name is taken. */
-        START,
-        /** To a coordinator: stop the child permanently. */
-        TERMINATE,
+    /** Starts, stops or moves children. Handled on the control thread. */
+    sealed interface ChildRequest extends NodeRequest {
+
+        /** A request about one child. */
+        sealed interface Named extends ChildRequest {
+            String name();
+        }
+
+        /** The request of an operator to a coordinator, which forwards it to the host. */
+        sealed interface Forwarded extends Named {}
+
+        /** To a coordinator: start the child unless its name is taken. */
+        record Start(StoredSpec spec, UUID startId) implements Named {
+            @Override
+            public String name() {
+                return spec.name();
+            }
+        }
+
+        /** To a coordinator: handle each start. Answer RETRY for those that take longer than the others. */
+        record StartMany(List<Start> starts) implements ChildRequest {}
+
+        /**
+         * To a coordinator: stop the child permanently.
+         *
+         * @param startId of the record that the sender has read; null when it has found none
+         * @param seenIncarnation of that record; 0 when there is none
+         * @param incarnation the only incarnation to terminate; 0 for any
+         */
+        record Terminate(String name, @Nullable UUID startId, long seenIncarnation, long incarnation) implements Named {
+
+            public static Terminate of(String name, @Nullable ChildRecord seen, long incarnation) {
+                return seen == null
+                        ? new Terminate(name, null, 0, incarnation)
+                        : new Terminate(name, seen.startId(), seen.incarnation(), incarnation);
+            }
+        }
+
         /** To the host in the record: run the child, and answer when {@code onStart} has returned. */
-        RUN,
-        /** To the host: stop the child permanently. */
-        STOP,
-        /** To the host: stop the child, save its state and hand it off to {@code node}. */
-        RELEASE,
+        record Run(String name, long incarnation) implements Named {}
+
+        /**
+         * To the host: stop the child permanently.
+         *
+         * @param startId null for any
+         * @param incarnation 0 for any
+         */
+        record Stop(String name, @Nullable UUID startId, long incarnation) implements Named {}
+
+        /** To the host: stop the child, save its state and hand it off to the node {@code target}. */
+        record Release(
+                String name, long incarnation, @Nullable String target) implements Named {}
+
         /** To a node: claim a child whose incarnation no longer runs on any node. */
-        CLAIM,
+        record Claim(String name, long incarnation, StartReason reason) implements Named {}
+
+        /**
+         * To a coordinator: a message is waiting for this child. Start it if it is asleep or has an on-demand type.
+         *
+         * @param onDemand the child to start, if it has an on-demand type that the sender knows
+         */
+        record Wake(String name, @Nullable StoredSpec onDemand) implements Named {}
+
+        /**
+         * To a coordinator: release the child from quarantine.
+         *
+         * @param startId null for any
+         */
+        record ReleaseFromQuarantine(String name, @Nullable UUID startId) implements Named {}
+
+        /**
+         * To a host: another instance of this child ran on the other side of a network split. Merge its last state.
+         *
+         * @param common the state that both instances started from, if it is known
+         */
+        @SuppressWarnings("ArrayRecordComponent") // never compared
+        record MergeState(String name, byte[] state, byte @Nullable [] common) implements Named {}
+
+        /** Restart this instance and keep its state. */
+        record Restart(String name, long incarnation) implements Forwarded {}
+
+        /** Make {@code target} the node of the child and move it there. */
+        record Move(String name, String target) implements Forwarded {}
+
+        /** Remove the preferred or required node of the child. */
+        record Unpin(String name) implements Forwarded {}
+
+        /** Let a schedule or reminder run now, which is at {@code epochMillis} for the sender. */
+        record RunNow(String name, String schedule, long epochMillis) implements Forwarded {}
+
+        /** Begin no more runs of schedules and reminders. */
+        record Pause(String name) implements Forwarded {}
+
+        /** End a {@link Pause}. */
+        record Resume(String name) implements Forwarded {}
+
+        /** To a node: move all your children and partitions to other nodes. */
+        record Drain() implements ChildRequest {}
+
+        /** To a node that was drained: take children and partitions again. */
+        record Undrain() implements ChildRequest {}
+    }
+
+    /** About leases and the states of nodes. Handled on the thread that receives it. */
+    sealed interface MembershipRequest extends NodeRequest {
+
+        /** To all: this is my state. The reply contains the state of the receiver. */
+        record Announce(Announcement sender) implements MembershipRequest {}
+
+        /** To all: I am about to shut down, and these are my children. */
+        record Terminating(Announcement sender, String reason, Map<String, ChildStatus> children)
+                implements MembershipRequest {}
+
+        /** To all: am I still a member? A node that confirms this lets the sender run its children for one lease. */
+        record AskLease(Announcement sender) implements MembershipRequest {}
+
+        /**
+         * To the relay of a large cluster: put my {@link AskLease} into your next {@link Bulletin}.
+         *
+         * @param digest of the roster of the sender
+         */
+        record RelayLease(Announcement sender, UUID digest) implements MembershipRequest {}
+
+        /**
+         * To all, from the relay: these nodes ask for their leases.
+         *
+         * @param senders as the roster with this {@code digest} encodes them
+         */
+        record Bulletin(String senders, UUID digest) implements MembershipRequest {}
+    }
+
+    /** Asks which children really run on a node. Never waits for the control thread. */
+    sealed interface AuditRequest extends NodeRequest {
+
         /**
          * To all: which of these children do you run, and in which incarnation? Also, for some time, do not confirm the
-         * lease of nodes that are not in my list of members.
+         * lease of nodes that are not among my members.
+         *
+         * @param incarnations those in the records, by the names of the children
+         * @param members the ids of all members that the sender sees
+         * @param term the term in which the sender asks; 0 in a cluster without terms
          */
-        ASK_TAKEOVER,
-        /** To all: this is my state. The reply contains the state of the receiver. */
-        ANNOUNCE,
+        record AskTakeover(Map<String, Long> incarnations, Set<String> members, long term) implements AuditRequest {}
+
         /**
-         * To all, from {@code node}: these records name you as the host. Repair those that you do not run, and reply
-         * with the other children that you run.
+         * To all, from {@code coordinator}: these records name you as the host. Repair those that you do not run, and
+         * reply with the other children that you run.
          */
-        COMPARE,
-        /** To a coordinator: a message is waiting for this child. Start it if it is asleep or has an on-demand type. */
-        WAKE,
-        /** To a coordinator: release the child from quarantine. */
-        RELEASE_FROM_QUARANTINE,
-        /** To all: I am about to shut down, and these are my children. */
-        TERMINATING,
+        record Compare(String coordinator, Map<String, Long> incarnations) implements AuditRequest {}
+    }
+
+    /** The question of an operator. Changes nothing, and is answered on the threads for queries. */
+    sealed interface Query extends NodeRequest {
+
         /**
-         * To all: which of the children in {@code listing} do you host or coordinate, and how many are there in total?
+         * To all: which of these children do you host or coordinate, and how many are there in total?
+         *
+         * @param prefix the names start with this; empty for all
+         * @param contains the names contain this; empty for all
+         * @param status the status of the children; null for all
+         * @param type the type of the children; null for all
+         * @param hostedOnly whether to list only children that run on a node
+         * @param limit the largest number of names
+         * @param after list only names that come after this one
          */
-        LIST,
+        record Listing(
+                String prefix,
+                String contains,
+                @Nullable ChildStatus status,
+                @Nullable String type,
+                boolean hostedOnly,
+                int limit,
+                String after)
+                implements Query {
+
+            /** Whether there is no condition on the names. */
+            public boolean anyName() {
+                return prefix.isEmpty() && contains.isEmpty();
+            }
+
+            /** Whether children with this type and status match. */
+            public boolean fits(String ofType, ChildStatus doing) {
+                return (type == null || type.equals(ofType)) && (status == null || status == doing);
+            }
+        }
+
         /** To all: how many children do you host or coordinate? */
-        COUNT,
+        record Count() implements Query {}
+
         /** To a host: how many messages are waiting for this child? */
-        INSPECT,
-        /** To a coordinator, which forwards it to the host: restart this instance and keep its state. */
-        RESTART,
-        /**
-         * To a coordinator, which forwards it to the host: make {@code node} the node of the child and move it there.
-         */
-        MOVE,
-        /** To a coordinator, which forwards it to the host: remove the preferred or required node of the child. */
-        UNPIN,
-        /** To a node: move all your children and partitions to other nodes. */
-        DRAIN,
-        /**
-         * To all: am I still a member? A node that confirms this allows the sender to run its children for the time of
-         * a lease.
-         */
-        LEASE,
-        /** To a host: another instance of this child ran on the other side of a network split. Merge its last state. */
-        MERGE_STATE,
+        record Inspect(String name) implements Query {}
+
         /** To a node: where would your children run if you were lost? */
-        IF_LOST,
-        /** To a coordinator, which forwards it to the host: let a schedule or reminder run now. */
-        RUN_NOW,
-        /** To a coordinator, which forwards it to the host: begin no more runs of schedules and reminders. */
-        PAUSE,
-        /** To a coordinator, which forwards it to the host: end a PAUSE. */
-        RESUME,
-        /** To a node that was drained: take children and partitions again. */
-        UNDRAIN,
-        /** To the relay of a large cluster: put my LEASE request into your next BULLETIN. */
-        RELAY_LEASE,
-        /** To all, from the relay: these nodes ask for their leases. */
-        BULLETIN,
-        /** To a coordinator: handle each of {@code starts}. Answer RETRY for those that take longer than the others. */
-        START_MANY
+        record IfLost() implements Query {}
     }
 
-    public static NodeRequest about(Kind kind, String name, long number) {
-        return new NodeRequest(kind, name, number, null, null, null, Map.of(), null);
-    }
+    /** Names a request on the wire and in messages. Sent by ordinal: add new values only at the end. */
+    enum Kind {
+        START(ChildRequest.Start.class),
+        TERMINATE(ChildRequest.Terminate.class),
+        RUN(ChildRequest.Run.class),
+        STOP(ChildRequest.Stop.class),
+        RELEASE(ChildRequest.Release.class),
+        CLAIM(ChildRequest.Claim.class),
+        ASK_TAKEOVER(AuditRequest.AskTakeover.class),
+        ANNOUNCE(MembershipRequest.Announce.class),
+        COMPARE(AuditRequest.Compare.class),
+        WAKE(ChildRequest.Wake.class),
+        RELEASE_FROM_QUARANTINE(ChildRequest.ReleaseFromQuarantine.class),
+        TERMINATING(MembershipRequest.Terminating.class),
+        LIST(Query.Listing.class),
+        COUNT(Query.Count.class),
+        INSPECT(Query.Inspect.class),
+        RESTART(ChildRequest.Restart.class),
+        MOVE(ChildRequest.Move.class),
+        UNPIN(ChildRequest.Unpin.class),
+        DRAIN(ChildRequest.Drain.class),
+        LEASE(MembershipRequest.AskLease.class),
+        MERGE_STATE(ChildRequest.MergeState.class),
+        IF_LOST(Query.IfLost.class),
+        RUN_NOW(ChildRequest.RunNow.class),
+        PAUSE(ChildRequest.Pause.class),
+        RESUME(ChildRequest.Resume.class),
+        UNDRAIN(ChildRequest.Undrain.class),
+        RELAY_LEASE(MembershipRequest.RelayLease.class),
+        BULLETIN(MembershipRequest.Bulletin.class),
+        START_MANY(ChildRequest.StartMany.class);
 
-    /**
-     * @param start the id of the request that created the child; null for any
-     */
-    public static NodeRequest about(Kind kind, String name, long number, @Nullable UUID start) {
-        return new NodeRequest(kind, name, number, null, start, null, Map.of(), null);
-    }
+        private static final Map<Class<?>, Kind> OF_CLASS =
+                Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(kind -> kind.type, kind -> kind));
 
-    public static NodeRequest claim(String name, long incarnation, StartReason reason) {
-        Map<String, Long> reasons = Map.of(name, (long) reason.ordinal());
-        return new NodeRequest(Kind.CLAIM, name, incarnation, null, null, null, reasons, null);
-    }
+        private final Class<? extends NodeRequest> type;
 
-    /** The reason in CLAIM. */
-    public StartReason reason() {
-        return StartReason.values()[numbers.getOrDefault(name, 0L).intValue()];
-    }
-
-    public static NodeRequest start(StoredSpec spec, UUID id) {
-        return new NodeRequest(Kind.START, spec.name(), 0, null, id, spec, Map.of(), null);
-    }
-
-    public static NodeRequest startMany(List<NodeRequest> starts) {
-        return new NodeRequest(Kind.START_MANY, "", 0, null, null, null, Map.of(), null, null, List.of(), starts);
-    }
-
-    /**
-     * @param seen the record of the child to terminate; null when the sender has found none
-     * @param incarnation the only incarnation to terminate; 0 for any
-     */
-    public static NodeRequest terminate(String name, @Nullable ChildRecord seen, long incarnation) {
-        UUID start = seen == null ? null : seen.startId();
-        Map<String, Long> known = seen == null ? Map.of() : Map.of(name, seen.incarnation());
-        return new NodeRequest(Kind.TERMINATE, name, incarnation, null, start, null, known, null);
-    }
-
-    /**
-     * @param spec the child to start, if it has an on-demand type that the sender knows
-     */
-    public static NodeRequest wake(String name, @Nullable StoredSpec spec) {
-        return new NodeRequest(Kind.WAKE, name, 0, null, null, spec, Map.of(), null);
-    }
-
-    public static NodeRequest release(String name, long incarnation, @Nullable String target) {
-        return new NodeRequest(Kind.RELEASE, name, incarnation, target, null, null, Map.of(), null);
-    }
-
-    public static NodeRequest move(String name, String target) {
-        return new NodeRequest(Kind.MOVE, name, 0, target, null, null, Map.of(), null);
-    }
-
-    public static NodeRequest runNow(String name, String schedule, long now) {
-        return new NodeRequest(Kind.RUN_NOW, name, now, schedule, null, null, Map.of(), null);
-    }
-
-    public static NodeRequest list(Listing listing) {
-        return new NodeRequest(Kind.LIST, "", 0, null, null, null, Map.of(), null, listing, List.of(), List.of());
-    }
-
-    public static NodeRequest compare(String coordinator, Map<String, Long> incarnations) {
-        return new NodeRequest(Kind.COMPARE, "", 0, coordinator, null, null, incarnations, null);
-    }
-
-    public static NodeRequest askTakeover(Map<String, Long> incarnations, Set<String> members) {
-        return new NodeRequest(Kind.ASK_TAKEOVER, "", 0, String.join(" ", members), null, null, incarnations, null);
-    }
-
-    /** The members in ASK_TAKEOVER. */
-    public Set<String> members() {
-        return node == null ? Set.of() : Set.of(node.split(" "));
-    }
-
-    public static NodeRequest announce(Announcement announcement) {
-        return new NodeRequest(Kind.ANNOUNCE, "", 0, null, null, null, Map.of(), announcement);
-    }
-
-    public static NodeRequest lease(Announcement announcement) {
-        return new NodeRequest(Kind.LEASE, "", 0, null, null, null, Map.of(), announcement);
-    }
-
-    public static NodeRequest relayLease(Announcement announcement, UUID digest) {
-        return new NodeRequest(Kind.RELAY_LEASE, "", 0, null, digest, null, Map.of(), announcement);
-    }
-
-    public static NodeRequest bulletin(String senders, UUID digest) {
-        return about(Kind.BULLETIN, senders, 0, digest);
-    }
-
-    public static NodeRequest mergeState(String name, byte[] state, byte @Nullable [] common) {
-        List<byte[]> states = common == null ? List.of(state) : List.of(state, common);
-        return new NodeRequest(Kind.MERGE_STATE, name, 0, null, null, null, Map.of(), null, null, states, List.of());
-    }
-
-    public static NodeRequest terminating(Announcement announcement, String reason, Map<String, ChildStatus> children) {
-        Map<String, Long> numbers = new HashMap<>();
-        children.forEach((name, status) -> numbers.put(name, (long) status.ordinal()));
-        return new NodeRequest(Kind.TERMINATING, reason, 0, null, null, null, numbers, announcement);
-    }
-
-    /** The children in TERMINATING. */
-    public Map<String, ChildStatus> statuses() {
-        ChildStatus[] known = ChildStatus.values();
-        Map<String, ChildStatus> statuses = new HashMap<>();
-        numbers.forEach((name, ordinal) -> statuses.put(name, known[ordinal.intValue()]));
-        return statuses;
+        Kind(Class<? extends NodeRequest> type) {
+            this.type = type;
+        }
     }
 }

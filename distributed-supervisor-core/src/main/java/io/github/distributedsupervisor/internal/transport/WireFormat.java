@@ -7,6 +7,7 @@ import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ class WaitingRequestsTest {
         for (long i = 0; i < 100_000; i++) {
             names.put("child-" + i, i);
         }
-        NodeRequest request = NodeRequest.compare("coordinator", names);
+        AuditRequest.Compare request = new AuditRequest.Compare("coordinator", names);
 
         for (int i = 0; i < 10; i++) {
             queries.compare(request, replies::add);

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -111,11 +112,11 @@ class LargeClusterTest {
         nodes.get(1).guard().left("earlier", nodes.get(1).directory().epochMillis());
         simulation.runFor(3 * LEASE);
 
-        NodeRequest request = requestToRelay();
+        MembershipRequest.RelayLease request = requestToRelay();
         NodeReply answer = answerOfRelay(request, () -> {});
 
         assertThat(nodes).allMatch(node -> node.guard().electorate().departed().containsKey("earlier"));
-        assertThat(request.announcement().electorate().departed()).isEmpty();
+        assertThat(request.sender().electorate().departed()).isEmpty();
         assertThat(answer.announcement().electorate().departed()).isEmpty();
     }
 
@@ -131,13 +132,14 @@ class LargeClusterTest {
     }
 
     /** Takes a request of the second node, and lets no later one reach the relay. */
-    private NodeRequest requestToRelay() {
+    private MembershipRequest.RelayLease requestToRelay() {
         List<NodeRequest> sent = new ArrayList<>();
         nodes.get(1).transport().watch(sent::add);
         simulation.runFor(LEASE);
         simulation.network.cut(nodes.get(1), nodes.get(0));
         return sent.stream()
-                .filter(request -> request.kind() == NodeRequest.Kind.RELAY_LEASE)
+                .filter(MembershipRequest.RelayLease.class::isInstance)
+                .map(MembershipRequest.RelayLease.class::cast)
                 .findFirst()
                 .orElseThrow();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +34,7 @@ class LeaseRequestTest {
 
         node.transport()
                 .asked(
-                        NodeRequest.lease(new Announcement(
+                        new MembershipRequest.AskLease(new Announcement(
                                 silent.id(), silent.process(), NodeState.READY, 0, "", 1, Electorate.NONE, null, 0)),
                         reply -> {});
         simulation.runUntil(simulation.now() + Simulation.LEASE.toMillis());

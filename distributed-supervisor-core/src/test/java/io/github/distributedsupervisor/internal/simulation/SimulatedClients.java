@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.transport.NodeReply.Status;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ final class SimulatedClients {
         simulation.after(
                 simulation.between(0, until),
                 () -> request(
-                        NodeRequest.about(NodeRequest.Kind.RELEASE_FROM_QUARANTINE, FRAGILE, 0),
+                        new ChildRequest.ReleaseFromQuarantine(FRAGILE, null),
                         FRAGILE,
                         simulation.now() + PATIENCE,
                         status -> {}));
@@ -169,7 +170,7 @@ final class SimulatedClients {
                 Set.of(),
                 stays && !orGet && !simulation.idle && isBusy(name) ? List.of(BEAT) : List.of(),
                 false);
-        request(NodeRequest.start(spec, id), name, simulation.now() + PATIENCE, status -> {
+        request(new ChildRequest.Start(spec, id), name, simulation.now() + PATIENCE, status -> {
             if (stays && (status == Status.OK || (orGet && status == Status.TAKEN))) {
                 then.run();
             }
@@ -183,7 +184,7 @@ final class SimulatedClients {
 
     /** Wakes the child, as a waiting message does. */
     private void wake(String name) {
-        request(NodeRequest.wake(name, null), name, simulation.now() + PATIENCE, status -> {});
+        request(new ChildRequest.Wake(name, null), name, simulation.now() + PATIENCE, status -> {});
     }
 
     private void operate(String name) {
@@ -198,9 +199,9 @@ final class SimulatedClients {
                             SimulatedNode target = anyNode();
                             if (record != null && target != null) {
                                 NodeRequest request = switch (simulation.random.nextInt(4)) {
-                                    case 0 -> NodeRequest.about(NodeRequest.Kind.UNPIN, name, 0);
-                                    case 1 -> NodeRequest.move(name, target.id());
-                                    default -> NodeRequest.about(NodeRequest.Kind.RESTART, name, record.incarnation());
+                                    case 0 -> new ChildRequest.Unpin(name);
+                                    case 1 -> new ChildRequest.Move(name, target.id());
+                                    default -> new ChildRequest.Restart(name, record.incarnation());
                                 };
                                 request(request, name, simulation.now() + PATIENCE, status -> {});
                             }
@@ -241,7 +242,7 @@ final class SimulatedClients {
     }
 
     private void terminate(String name, @Nullable ChildRecord seen, long deadline, Consumer<Status> then) {
-        request(NodeRequest.terminate(name, seen, 0), name, deadline, status -> {
+        request(ChildRequest.Terminate.of(name, seen, 0), name, deadline, status -> {
             if (status == Status.TAKEN) {
                 terminate(name, deadline, then); // the name was just started again
             } else {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -86,7 +86,7 @@ class StoreFaultsTest {
     void storedChildReplacesOutdatedTombstone() {
         clients.start(NAME, Restart.PERMANENT);
         simulation.runFor(1_000);
-        anyNode().transport().asked(NodeRequest.terminate(NAME, simulation.grid.record(NAME), 0), reply -> {});
+        anyNode().transport().asked(ChildRequest.Terminate.of(NAME, simulation.grid.record(NAME), 0), reply -> {});
         simulation.runFor(1_000);
         ChildRecord tombstone = simulation.grid.record(NAME);
         assertThat(tombstone.live()).isFalse();

@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import java.util.function.Consumer;
+
+/**
+ * Tells other nodes which children really run here. Begins on the thread that receives the request and never waits for
+ * the control thread, because a failover waits for the answer. A comparison continues on the thread for audits.
+ */
+public record AuditRequestHandler(ActionRunner runner, ChildQueries queries) {
+
+    void handle(AuditRequest request, Consumer<NodeReply> replyTo) {
+        if (request instanceof AuditRequest.AskTakeover question) {
+            replyTo.accept(runner.takeover.answer(question));
+        } else if (request instanceof AuditRequest.Compare compare) {
+            runner.expect(compare.incarnations());
+            queries.compare(compare, reply -> {
+                runner.differs(reply.incarnations());
+                replyTo.accept(reply);
+            });
+        } else {
+            throw new IllegalStateException("no handler for " + request.kind());
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package io.github.distributedsupervisor.internal.transport;
+
+import static java.util.Objects.requireNonNull;
+
+import com.hazelcast.nio.ObjectDataInput;
+import com.hazelcast.nio.ObjectDataOutput;
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.records.SpecFormat;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Kind;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The serialized form of a {@link NodeRequest}. All kinds share the same fields, and each uses a few of them. Nodes of
+ * other versions read these bytes, so a kind never changes the field in which it keeps a value.
+ */
+@SuppressWarnings("EnumOrdinal") // ordinals are the format; these enums only grow at their end
+final class WireNodeRequest {
+
+    private final Kind kind;
+    private String name = "";
+    private long number;
+    private @Nullable String node;
+    private @Nullable UUID id;
+    private @Nullable StoredSpec spec;
+    private Map<String, Long> numbers = Map.of();
+    private @Nullable Announcement announcement;
+    private Query.@Nullable Listing listing;
+    private List<byte[]> states = List.of();
+    private List<ChildRequest.Start> starts = List.of();
+
+    private WireNodeRequest(Kind kind) {
+        this.kind = kind;
+    }
+
+    static void write(NodeRequest request, ObjectDataOutput out) throws IOException {
+        WireNodeRequest wire = new WireNodeRequest(request.kind());
+        if (request instanceof ChildRequest child) {
+            wire.fill(child);
+        } else if (request instanceof MembershipRequest membership) {
+            wire.fill(membership);
+        } else if (request instanceof AuditRequest audit) {
+            wire.fill(audit);
+        } else {
+            wire.fill((Query) request);
+        }
+        wire.writeFields(out);
+    }
+
+    /** Throws an exception when the kind is unknown, or when a value that it needs is missing or unknown. */
+    static NodeRequest read(ObjectDataInput in) throws IOException {
+        WireNodeRequest wire = new WireNodeRequest(Kind.values()[in.readByte()]);
+        wire.readFields(in);
+        return wire.toRequest();
+    }
+
+    private void fill(ChildRequest request) {
+        if (request instanceof ChildRequest.Named named) {
+            name = named.name();
+        }
+        if (request instanceof ChildRequest.Start start) {
+            spec = start.spec();
+            id = start.startId();
+        } else if (request instanceof ChildRequest.StartMany many) {
+            starts = many.starts();
+        } else if (request instanceof ChildRequest.Terminate terminate) {
+            id = terminate.startId();
+            numbers = id == null ? Map.of() : Map.of(name, terminate.seenIncarnation());
+            number = terminate.incarnation();
+        } else if (request instanceof ChildRequest.Run run) {
+            number = run.incarnation();
+        } else if (request instanceof ChildRequest.Stop stop) {
+            id = stop.startId();
+            number = stop.incarnation();
+        } else if (request instanceof ChildRequest.Release release) {
+            number = release.incarnation();
+            node = release.target();
+        } else if (request instanceof ChildRequest.Claim claim) {
+            number = claim.incarnation();
+            numbers = Map.of(name, ordinalOf(claim.reason()));
+        } else if (request instanceof ChildRequest.Wake wake) {
+            spec = wake.onDemand();
+        } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
+            id = release.startId();
+        } else if (request instanceof ChildRequest.MergeState merge) {
+            byte[] common = merge.common();
+            states = common == null ? List.of(merge.state()) : List.of(merge.state(), common);
+        } else if (request instanceof ChildRequest.Restart restart) {
+            number = restart.incarnation();
+        } else if (request instanceof ChildRequest.Move move) {
+            node = move.target();
+        } else if (request instanceof ChildRequest.RunNow run) {
+            node = run.schedule();
+            number = run.epochMillis();
+        }
+    }
+
+    private void fill(MembershipRequest request) {
+        if (request instanceof MembershipRequest.Announce announce) {
+            announcement = announce.sender();
+        } else if (request instanceof MembershipRequest.Terminating terminating) {
+            announcement = terminating.sender();
+            name = terminating.reason();
+            numbers = new HashMap<>();
+            terminating.children().forEach((child, status) -> numbers.put(child, ordinalOf(status)));
+        } else if (request instanceof MembershipRequest.AskLease lease) {
+            announcement = lease.sender();
+        } else if (request instanceof MembershipRequest.RelayLease lease) {
+            announcement = lease.sender();
+            id = lease.digest();
+        } else if (request instanceof MembershipRequest.Bulletin bulletin) {
+            name = bulletin.senders();
+            id = bulletin.digest();
+        }
+    }
+
+    private void fill(AuditRequest request) {
+        if (request instanceof AuditRequest.AskTakeover takeover) {
+            numbers = takeover.incarnations();
+            node = String.join(" ", takeover.members());
+            number = takeover.term();
+        } else if (request instanceof AuditRequest.Compare compare) {
+            node = compare.coordinator();
+            numbers = compare.incarnations();
+        }
+    }
+
+    private void fill(Query request) {
+        if (request instanceof Query.Listing list) {
+            listing = list;
+        } else if (request instanceof Query.Inspect inspect) {
+            name = inspect.name();
+        }
+    }
+
+    private NodeRequest toRequest() {
+        return switch (kind) {
+            case START -> new ChildRequest.Start(requireNonNull(spec), requireNonNull(id));
+            case START_MANY -> new ChildRequest.StartMany(starts);
+            case TERMINATE -> new ChildRequest.Terminate(name, id, numberOfChild(), number);
+            case RUN -> new ChildRequest.Run(name, number);
+            case STOP -> new ChildRequest.Stop(name, id, number);
+            case RELEASE -> new ChildRequest.Release(name, number, node);
+            case CLAIM -> new ChildRequest.Claim(name, number, StartReason.values()[(int) numberOfChild()]);
+            case WAKE -> new ChildRequest.Wake(name, spec);
+            case RELEASE_FROM_QUARANTINE -> new ChildRequest.ReleaseFromQuarantine(name, id);
+            case MERGE_STATE ->
+                new ChildRequest.MergeState(name, states.get(0), states.size() > 1 ? states.get(1) : null);
+            case RESTART -> new ChildRequest.Restart(name, number);
+            case MOVE -> new ChildRequest.Move(name, requireNonNull(node));
+            case UNPIN -> new ChildRequest.Unpin(name);
+            case RUN_NOW -> new ChildRequest.RunNow(name, requireNonNull(node), number);
+            case PAUSE -> new ChildRequest.Pause(name);
+            case RESUME -> new ChildRequest.Resume(name);
+            case DRAIN -> new ChildRequest.Drain();
+            case UNDRAIN -> new ChildRequest.Undrain();
+            case ANNOUNCE -> new MembershipRequest.Announce(requireNonNull(announcement));
+            case TERMINATING -> new MembershipRequest.Terminating(requireNonNull(announcement), name, statuses());
+            case LEASE -> new MembershipRequest.AskLease(requireNonNull(announcement));
+            case RELAY_LEASE -> new MembershipRequest.RelayLease(requireNonNull(announcement), requireNonNull(id));
+            case BULLETIN -> new MembershipRequest.Bulletin(name, requireNonNull(id));
+            case ASK_TAKEOVER ->
+                new AuditRequest.AskTakeover(numbers, node == null ? Set.of() : Set.of(node.split(" ")), number);
+            case COMPARE -> new AuditRequest.Compare(requireNonNull(node), numbers);
+            case LIST -> requireNonNull(listing);
+            case COUNT -> new Query.Count();
+            case INSPECT -> new Query.Inspect(name);
+            case IF_LOST -> new Query.IfLost();
+        };
+    }
+
+    private long numberOfChild() {
+        return numbers.getOrDefault(name, 0L);
+    }
+
+    private Map<String, ChildStatus> statuses() {
+        ChildStatus[] known = ChildStatus.values();
+        Map<String, ChildStatus> statuses = new HashMap<>();
+        numbers.forEach((child, ordinal) -> statuses.put(child, known[ordinal.intValue()]));
+        return statuses;
+    }
+
+    private static long ordinalOf(Enum<?> value) {
+        return value.ordinal();
+    }
+
+    private void writeFields(ObjectDataOutput out) throws IOException {
+        out.writeByte((int) ordinalOf(kind));
+        out.writeString(name);
+        out.writeLong(number);
+        out.writeString(node);
+        out.writeString(id == null ? null : id.toString());
+        WireFormat.writeNested(out, spec, SpecFormat::write);
+        WireFormat.writeNumbers(out, numbers);
+        WireFormat.writeNested(out, announcement, WireFormat::writeAnnouncement);
+        WireFormat.writeNested(out, listing, WireFormat::writeListing);
+        out.writeInt(states.size());
+        for (byte[] state : states) {
+            out.writeByteArray(state);
+        }
+        out.writeInt(starts.size());
+        for (ChildRequest.Start start : starts) {
+            WireFormat.writeNested(out, start.spec(), SpecFormat::write);
+            out.writeString(start.startId().toString());
+        }
+    }
+
+    private void readFields(ObjectDataInput in) throws IOException {
+        name = requireNonNull(in.readString());
+        number = in.readLong();
+        node = in.readString();
+        String idText = in.readString();
+        id = idText == null ? null : UUID.fromString(idText);
+        spec = WireFormat.readNested(in, SpecFormat::read);
+        numbers = WireFormat.readNumbers(in);
+        announcement = WireFormat.readNestedAnnouncement(in);
+        listing = WireFormat.readNested(in, WireFormat::readListing);
+        states = readStates(in);
+        starts = kind == Kind.START_MANY ? readStarts(in) : List.of(); // an older version ends before them
+    }
+
+    private static List<byte[]> readStates(ObjectDataInput in) throws IOException {
+        List<byte[]> read = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            read.add(requireNonNull(in.readByteArray()));
+        }
+        return read;
+    }
+
+    private static List<ChildRequest.Start> readStarts(ObjectDataInput in) throws IOException {
+        List<ChildRequest.Start> read = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            StoredSpec child = requireNonNull(WireFormat.readNested(in, SpecFormat::read));
+            read.add(new ChildRequest.Start(child, UUID.fromString(requireNonNull(in.readString()))));
+        }
+        return read;
+    }
+}

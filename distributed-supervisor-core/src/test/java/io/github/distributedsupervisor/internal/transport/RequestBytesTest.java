@@ -1,0 +1,158 @@
+package io.github.distributedsupervisor.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.internal.nio.BufferObjectDataOutput;
+import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
+import com.hazelcast.nio.ObjectDataInput;
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.decisions.Electorate;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every kind of request has the bytes that earlier versions write and read. */
+class RequestBytesTest {
+
+    private static final InternalSerializationService SERIALIZATION = new DefaultSerializationServiceBuilder().build();
+    private static final UUID ID = new UUID(1, 2);
+    private static final StoredSpec SPEC =
+            new StoredSpec("type", "child", new byte[] {1, 2}, Restart.PERMANENT, Shutdown.infinity());
+    private static final Announcement SENDER =
+            new Announcement("id", "name", NodeState.READY, 3, "settings", 7, new Electorate(2, Map.of()), null, 9);
+
+    /** @param variant tells samples of the same kind apart */
+    record Sample(NodeRequest request, String variant) {
+
+        Sample(NodeRequest request) {
+            this(request, "");
+        }
+
+        String key() {
+            return request.kind() + variant;
+        }
+
+        @Override
+        public String toString() {
+            return key();
+        }
+    }
+
+    static List<Sample> samples() {
+        return List.of(
+                new Sample(new ChildRequest.Start(SPEC, ID)),
+                new Sample(new ChildRequest.StartMany(
+                        List.of(new ChildRequest.Start(SPEC, ID), new ChildRequest.Start(SPEC, new UUID(3, 4))))),
+                new Sample(new ChildRequest.Terminate("child", ID, 4, 5)),
+                new Sample(ChildRequest.Terminate.of("child", null, 0), ".unseen"),
+                new Sample(new ChildRequest.Run("child", 5)),
+                new Sample(new ChildRequest.Stop("child", ID, 5)),
+                new Sample(new ChildRequest.Release("child", 5, "target")),
+                new Sample(new ChildRequest.Release("child", 5, null), ".anywhere"),
+                new Sample(new ChildRequest.Claim("child", 5, StartReason.HANDOFF)),
+                new Sample(new ChildRequest.Wake("child", SPEC)),
+                new Sample(new ChildRequest.Wake("child", null), ".asleep"),
+                new Sample(new ChildRequest.ReleaseFromQuarantine("child", ID)),
+                new Sample(new ChildRequest.MergeState("child", new byte[] {1}, new byte[] {2})),
+                new Sample(new ChildRequest.MergeState("child", new byte[] {1}, null), ".unrelated"),
+                new Sample(new ChildRequest.Restart("child", 5)),
+                new Sample(new ChildRequest.Move("child", "target")),
+                new Sample(new ChildRequest.Unpin("child")),
+                new Sample(new ChildRequest.RunNow("child", "nightly", 1234)),
+                new Sample(new ChildRequest.Pause("child")),
+                new Sample(new ChildRequest.Resume("child")),
+                new Sample(new ChildRequest.Drain()),
+                new Sample(new ChildRequest.Undrain()),
+                new Sample(new MembershipRequest.Announce(SENDER)),
+                new Sample(new MembershipRequest.Terminating(SENDER, "reason", Map.of("child", ChildStatus.RUNNING))),
+                new Sample(new MembershipRequest.AskLease(SENDER)),
+                new Sample(new MembershipRequest.RelayLease(SENDER, ID)),
+                new Sample(new MembershipRequest.Bulletin("senders", ID)),
+                new Sample(new AuditRequest.AskTakeover(Map.of("child", 5L), new TreeSet<>(Set.of("a", "b")), 0)),
+                new Sample(new AuditRequest.Compare("coordinator", Map.of("child", 5L))),
+                new Sample(new Query.Listing("pre", "in", ChildStatus.RUNNING, "type", true, 10, "after")),
+                new Sample(new Query.Count()),
+                new Sample(new Query.Inspect("child")),
+                new Sample(new Query.IfLost()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void writesTheBytesOfEarlierVersions(Sample sample) throws IOException {
+        assertThat(write(sample.request())).inHexadecimal().isEqualTo(pinned(sample));
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void readsTheBytesOfEarlierVersions(Sample sample) throws IOException {
+        assertThat(read(pinned(sample)))
+                .hasSameClassAs(sample.request())
+                .usingRecursiveComparison()
+                .ignoringCollectionOrderInFields("members")
+                .isEqualTo(sample.request());
+    }
+
+    @Test
+    void everyRequestHasASampleAndAKindOfItsOwn() {
+        List<NodeRequest> requests = samples().stream().map(Sample::request).toList();
+
+        assertThat(requests.stream().<Class<?>>map(Object::getClass))
+                .hasSameElementsAs(recordsOf(NodeRequest.class).toList());
+        assertThat(requests.stream().map(NodeRequest::kind)).containsOnly(NodeRequest.Kind.values());
+    }
+
+    @Test
+    void takeoverCarriesItsTerm() throws IOException {
+        NodeRequest request = new AuditRequest.AskTakeover(Map.of("child", 5L), Set.of("a"), 1_700_000_000);
+
+        assertThat(read(write(request))).isEqualTo(request);
+    }
+
+    private static Stream<Class<?>> recordsOf(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(RequestBytesTest::recordsOf)
+                : Stream.of(type);
+    }
+
+    private static byte[] write(NodeRequest request) throws IOException {
+        BufferObjectDataOutput out = SERIALIZATION.createObjectDataOutput();
+        new NodeRequestOperation("s", request).writeInternal(out);
+        return out.toByteArray();
+    }
+
+    private static NodeRequest read(byte[] bytes) throws IOException {
+        ObjectDataInput in = SERIALIZATION.createObjectDataInput(bytes);
+        assertThat(in.readString()).isEqualTo("s");
+        return WireNodeRequest.read(in);
+    }
+
+    private static byte[] pinned(Sample sample) throws IOException {
+        Properties all = new Properties();
+        try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/node-requests.properties")) {
+            all.load(in);
+        }
+        assertThat(all).containsKey(sample.key());
+        return HexFormat.of().parseHex(all.getProperty(sample.key()));
+    }
+}
