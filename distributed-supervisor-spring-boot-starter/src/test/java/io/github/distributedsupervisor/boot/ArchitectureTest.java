@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,12 +47,13 @@ class ArchitectureTest {
             "SupervisorLifecycle", // drains, which have a time limit
             "SuspendingFunctions"); // the work of a job, until the node ends
 
+    /** The database mode has no public interface, because only the starter's own store may decide about nodes. */
     @Test
     void usesOnlyThePublicTypesOfCore() {
         noClasses()
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage(ROOT + ".internal..")
+                .dependOnClassesThat(
+                        resideInAPackage(ROOT + ".internal..").and(resideOutsideOfPackage(ROOT + ".internal.group")))
                 .check(STARTER);
     }
 

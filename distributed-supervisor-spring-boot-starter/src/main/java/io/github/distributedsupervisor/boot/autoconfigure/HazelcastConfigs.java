@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
+import com.hazelcast.instance.BuildInfoProvider;
+import com.hazelcast.version.MemberVersion;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
@@ -32,7 +34,7 @@ final class HazelcastConfigs {
      */
     static Config ownConfig(Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
         Config config = new Config();
-        config.setClusterName(clusterName(cluster, applicationName));
+        config.setClusterName(hazelcastName(cluster, applicationName));
         NetworkConfig network = config.getNetworkConfig();
         network.setPort(cluster.port()).setPortAutoIncrement(true).setPortCount(portsFrom(cluster));
         JoinConfig join = network.getJoin();
@@ -40,13 +42,15 @@ final class HazelcastConfigs {
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         String serviceDns = cluster.kubernetes().serviceDns();
-        if (StringUtils.hasText(serviceDns)) {
+        if (cluster.type() == ClusterType.DATABASE) {
+            network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
+        } else if (StringUtils.hasText(serviceDns)) {
             join.getKubernetesConfig()
                     .setEnabled(true)
                     .setProperty("service-dns", serviceDns)
                     .setProperty("service-port", Integer.toString(cluster.port()));
             if (StringUtils.hasText(cluster.networkInterface())) {
-                network.getInterfaces().setEnabled(true).addInterface(cluster.networkInterface());
+                network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
             }
         } else {
             refuseUnreachableMembers(cluster);
@@ -104,7 +108,8 @@ final class HazelcastConfigs {
     }
 
     private static String networkInterface(Cluster cluster) {
-        return StringUtils.hasText(cluster.networkInterface()) ? cluster.networkInterface() : LOOPBACK;
+        String given = cluster.networkInterface();
+        return StringUtils.hasText(given) ? PrivateAddress.resolve(given) : LOOPBACK;
     }
 
     private static void fixBehaviour(Config config) {
@@ -128,6 +133,20 @@ final class HazelcastConfigs {
         if (config.getProperty(property) == null) {
             config.setProperty(property, value);
         }
+    }
+
+    /**
+     * Where the database decides, members that cannot work together get different names. They form two clusters, of
+     * which one is active, and neither fails to start.
+     */
+    private static String hazelcastName(Cluster cluster, @Nullable String applicationName) {
+        String name = clusterName(cluster, applicationName);
+        if (cluster.type() != ClusterType.DATABASE) {
+            return name;
+        }
+        MemberVersion version =
+                MemberVersion.of(BuildInfoProvider.getBuildInfo().getVersion());
+        return name + "-hz" + version.getMajor() + "." + version.getMinor();
     }
 
     private static String clusterName(Cluster cluster, @Nullable String applicationName) {

@@ -55,6 +55,16 @@ class SupervisorHazelcastAutoConfiguration {
         return RecommendedHazelcastSettings.membersOnly(config);
     }
 
+    @Bean
+    OwnMember supervisorOwnMember() {
+        return new OwnMember();
+    }
+
+    @Bean
+    static OwnMemberDefinition supervisorOwnMemberDefinition() {
+        return new OwnMemberDefinition();
+    }
+
     /** Completes a configuration that Spring Boot loads from a file. */
     @Bean
     HazelcastConfigCustomizer supervisorHazelcastConfigCustomizer(ApplicationContext context) {

@@ -66,7 +66,7 @@ import org.springframework.util.unit.DataSize;
  * @param store Store that keeps the children when all nodes stop.
  * @param endpoint Protection of the actuator endpoint against requests of other sites.
  * @param console Web page that shows the supervisors of the application to operators.
- * @param cluster Hazelcast member that is started when the application configures none.
+ * @param cluster Type of the cluster, and the Hazelcast member that is started when the application configures none.
  */
 @ConfigurationProperties("distributed-supervisor")
 record SupervisorProperties(
@@ -299,26 +299,38 @@ record SupervisorProperties(
     }
 
     /**
-     * The Hazelcast member that is started when the application configures none.
+     * The type of the cluster, and the Hazelcast member that is started when the application configures none.
      *
+     * @param type Who decides which nodes run children: 'network' for the nodes that reach each other, or 'database' for
+     *     a row in the database of the store, through which the nodes also find each other. 'database' needs
+     *     store.type=jdbc and a cluster name.
      * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
      *     spring.application.name and the name of the user that runs the process.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
      *     the other pods are asked on this port.
      * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the
      *     next nine ports are tried as well. By default, only members on this machine are found.
-     * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*. The default is 127.0.0.1, which only
-     *     this machine can reach, or any address if a Kubernetes service is given.
+     * @param networkInterface Address to bind to, such as 10.0.0.7 or 10.0.*.*, or 'auto' for the only private address
+     *     of this machine. The default is 127.0.0.1, which only this machine can reach, or any address if a Kubernetes
+     *     service is given.
      * @param heartbeatTimeout Time without heartbeats after which a member is considered dead, in whole seconds. It matters only for
      *     members that hang or cannot be reached, because the end of a process is noticed at once.
+     * @param outageTolerance With the type 'database': time that children run on while no node reaches the database. A
+     *     standby waits just as long after the loss of all active nodes. At least three leases, or 'forever'.
+     * @param lockDirectory With the type 'database': folder for the file by which the next process on this machine sees
+     *     that this one has died, and takes over within seconds. By default a folder of this user in java.io.tmpdir.
+     *     Never use a folder that is copied or that other machines share.
      * @param kubernetes Discovery of other members in Kubernetes.
      */
     record Cluster(
+            @DefaultValue("network") ClusterType type,
             @Nullable String name,
             @DefaultValue("5701") int port,
             @DefaultValue("127.0.0.1") List<String> members,
             @Name("interface") @Nullable String networkInterface,
             @DefaultValue("15s") Duration heartbeatTimeout,
+            @DefaultValue("2m") String outageTolerance,
+            @Nullable String lockDirectory,
             @DefaultValue Kubernetes kubernetes) {
 
         static final int LAST_PORT = 65_535;
@@ -331,6 +343,7 @@ record SupervisorProperties(
             if (heartbeatTimeout.isNegative() || heartbeatTimeout.isZero()) {
                 throw new IllegalArgumentException("heartbeat-timeout must be positive, but is " + heartbeatTimeout);
             }
+            OutageTolerance.millis(outageTolerance); // fails for an invalid value, so that Spring names the property
         }
 
         /**

@@ -10,14 +10,30 @@ import com.hazelcast.config.JoinConfig;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class HazelcastConfigsTest {
 
     private static final Cluster LOOPBACK = cluster(null, 5701, List.of("127.0.0.1"), "127.0.0.1");
 
     private static Cluster cluster(String name, int port, List<String> members, String networkInterface) {
-        return new Cluster(name, port, members, networkInterface, Duration.ofSeconds(15), new Cluster.Kubernetes(null));
+        return new Cluster(
+                ClusterType.NETWORK,
+                name,
+                port,
+                members,
+                networkInterface,
+                Duration.ofSeconds(15),
+                "2m",
+                null,
+                new Cluster.Kubernetes(null));
+    }
+
+    private static Cluster bound(Map<String, String> properties) {
+        return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", Cluster.class);
     }
 
     private static Config own(Cluster cluster) {
@@ -124,13 +140,7 @@ class HazelcastConfigsTest {
 
     @Test
     void usesKubernetesServiceToFindMembers() {
-        Config config = own(new Cluster(
-                null,
-                5701,
-                List.of("127.0.0.1"),
-                null,
-                Duration.ofSeconds(15),
-                new Cluster.Kubernetes("rooms.default.svc.cluster.local")));
+        Config config = own(bound(Map.of("kubernetes.service-dns", "rooms.default.svc.cluster.local")));
 
         JoinConfig join = config.getNetworkConfig().getJoin();
         assertThat(join.getKubernetesConfig().isEnabled()).isTrue();
@@ -140,9 +150,18 @@ class HazelcastConfigsTest {
     }
 
     @Test
+    void databaseModeListsNoMembersAndNamesTheVersionOfHazelcast() {
+        Config config = own(bound(Map.of("type", "database", "name", "shop")));
+
+        assertThat(config.getClusterName()).matches("shop-hz5\\.\\d+");
+        assertThat(config.getNetworkConfig().getJoin().getTcpIpConfig().isEnabled())
+                .isFalse();
+        assertThat(config.getNetworkConfig().getInterfaces().getInterfaces()).containsExactly("127.0.0.1");
+    }
+
+    @Test
     void takesMembersForDeadAfterTheHeartbeatTimeout() {
-        Config config = own(new Cluster(
-                null, 5701, List.of("127.0.0.1"), null, Duration.ofSeconds(40), new Cluster.Kubernetes(null)));
+        Config config = own(bound(Map.of("heartbeat-timeout", "40s")));
 
         assertThat(config.getProperty("hazelcast.max.no.heartbeat.seconds")).isEqualTo("40");
     }
@@ -161,8 +180,7 @@ class HazelcastConfigsTest {
         assertThat(HazelcastMember.whyAlone(own(LOOPBACK))).contains("this machine", "cluster.members");
         assertThat(HazelcastMember.whyAlone(own(cluster(null, 6000, List.of("10.0.0.1"), "10.0.*.*"))))
                 .contains("10.0.0.1", "cluster name");
-        assertThat(HazelcastMember.whyAlone(own(
-                        new Cluster(null, 1, List.of(), null, Duration.ofSeconds(1), new Cluster.Kubernetes("rooms")))))
+        assertThat(HazelcastMember.whyAlone(own(bound(Map.of("kubernetes.service-dns", "rooms")))))
                 .contains("'rooms'", "publishNotReadyAddresses");
     }
 
