@@ -1,0 +1,121 @@
+package io.github.distributedsupervisor.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files, headings, tests and classes to which the pages refer exist. */
+class PagesTest {
+
+    private static final Path ROOT = Path.of("..");
+
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
+    private static final Pattern LINK = Pattern.compile("(?:]\\(|src=\")(?!https?:)([^)\"]+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+    private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT))[`.]");
+    private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)[`.]");
+
+    @Test
+    void noLinkIsDead() throws IOException {
+        List<String> dead = new ArrayList<>();
+        for (Path page : pages()) {
+            deadLinks(page).forEach(link -> dead.add(page + ": " + link));
+        }
+        assertThat(dead).isEmpty();
+    }
+
+    @Test
+    void findsDeadLinksAndAnchors(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("other.md"), "## The `user`, again\n```\n# comment\n```\n");
+        Path page = Files.writeString(
+                folder.resolve("page.md"),
+                "# Top\n[a](#top) [b](#end) [c](other.md#the-user-again) [d](other.md#comment) [e](gone.md)"
+                        + " <img src=\"gone.png\">");
+
+        assertThat(deadLinks(page)).containsExactly("#end", "other.md#comment", "gone.md", "gone.png");
+    }
+
+    @Test
+    void namedTestsExist() throws IOException {
+        Set<String> classes = classes();
+        for (Path page : pages()) {
+            assertThat(find(TEST, page).filter(name -> !classes.contains(name)))
+                    .as("missing tests in %s", page)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void classesOfHowItWorksExist() throws IOException {
+        Set<String> classes = classes();
+        List<String> named = find(CLASS, ROOT.resolve("docs/how-it-works.md")).toList();
+
+        assertThat(named).hasSizeGreaterThan(20).allMatch(classes::contains);
+    }
+
+    private static List<String> deadLinks(Path page) throws IOException {
+        List<String> dead = new ArrayList<>();
+        for (String link : find(LINK, page).toList()) {
+            String[] parts = link.split("#", 2);
+            Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+            if (!Files.exists(target) || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
+                dead.add(link);
+            }
+        }
+        return dead;
+    }
+
+    /** The anchors that GitHub gives to the headings. */
+    private static List<String> anchors(Path page) throws IOException {
+        return find(HEADING, page)
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    /** The first group of each match outside the code blocks. */
+    private static Stream<String> find(Pattern pattern, Path page) throws IOException {
+        String text = CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+        return pattern.matcher(text).results().map(match -> match.group(1));
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> top = Files.list(ROOT);
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            List<Path> pages = Stream.concat(top, docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList();
+            assertThat(pages).contains(ROOT.resolve("README.md"));
+            return pages;
+        }
+    }
+
+    /** Looks only into the sources, because other tests write into the build folders meanwhile. */
+    private static Set<String> classes() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> modules = Files.list(ROOT)) {
+            for (Path folder : modules.map(module -> module.resolve("src"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(folder)) {
+                    files.forEach(sources::add);
+                }
+            }
+        }
+        return sources.stream()
+                .map(file -> file.getFileName().toString().replaceFirst("[.](java|kt)$", ""))
+                .collect(Collectors.toSet());
+    }
+}
