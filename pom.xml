@@ -62,6 +62,7 @@
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+    <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
@@ -85,6 +86,9 @@
     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
     <!-- Tests with the tag "slow" run with the profile of that name. -->
     <excludedGroups>slow</excludedGroups>
+
+    <!-- True in the modules that are not published. -->
+    <maven.deploy.skip>false</maven.deploy.skip>
 
     <!-- `spring-boot:run` invoked from the root runs sample-app only. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
@@ -264,6 +268,8 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+            <!-- A module name would put the libraries on the module path, where one of them causes a warning. -->
+            <legacyMode>true</legacyMode>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
@@ -377,6 +383,52 @@
       <modules>
         <module>compatibility-tests</module>
       </modules>
+    </profile>
+    <!-- Deploys signed jars with sources and Javadoc to target/staged; see docs/releasing.md. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <altDeploymentRepository>staged::file:${maven.multiModuleProjectDirectory}/target/staged</altDeploymentRepository>
+        <!-- A local copy would hide what is published later. -->
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>attach-javadocs</id>
+                  <goals>
+                    <goal>jar</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>${maven-gpg-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <bestPractices>true</bestPractices>
+                  <skip>${maven.deploy.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The lint this-escape is unknown to JDK 17 and not wanted with later JDKs either. -->
     <profile>
