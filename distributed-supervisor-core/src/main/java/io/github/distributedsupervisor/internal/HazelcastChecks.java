@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
+import io.github.distributedsupervisor.internal.tls.TlsChecks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ final class HazelcastChecks {
         warnOfFailingMerges(hazelcast);
         warnOfOpenAccess(hazelcast.getConfig());
         warnOfEndpoint(hazelcast);
+        TlsChecks.warnIfOpen(hazelcast);
     }
 
     private static void refuseUnfit(HazelcastInstance hazelcast) {

@@ -92,13 +92,16 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.hazelcast..")),
-        ONLY_TRANSPORT_USES_HAZELCAST_INTERNALS(noClasses()
+        ONLY_TRANSPORT_AND_TLS_USE_HAZELCAST_INTERNALS(noClasses()
                 .that()
                 .resideOutsideOfPackage(ROOT + ".internal.transport")
+                .and()
+                .haveNameNotMatching(".*\\.internal\\.tls\\.(TlsNode|TlsChannels)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "com.hazelcast.spi..",
                                 "com.hazelcast.internal..",
+                                "com.hazelcast.instance.impl..",
                                 "com.hazelcast.jet..",
                                 "com.hazelcast.map.impl..")
                         // documented for users, unlike the rest of com.hazelcast.spi
@@ -115,6 +118,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(outside(
                         "java..",
+                        "javax.net.ssl",
                         "com.hazelcast..",
                         "org.apache.fory..",
                         "org.jspecify.annotations",

@@ -32,6 +32,7 @@ class PackagesTest {
         RECORDS(SUPPORT, GROUP),
         DECISIONS(RECORDS),
         CALLS(SUPPORT),
+        TLS(SUPPORT),
         STATE(SUPPORT),
         CHILD(SUPPORT, STATE, CALLS),
         HISTORY(SUPPORT, CHILD),

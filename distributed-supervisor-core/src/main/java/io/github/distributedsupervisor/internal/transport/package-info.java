@@ -1,6 +1,6 @@
 /**
- * Sends messages and requests between nodes, and defines their format. The only package that uses Hazelcast's
- * internals.
+ * Sends messages and requests between nodes, and defines their format. Beside {@code tls}, the only package that
+ * uses Hazelcast's internals.
  */
 @NullMarked
 package io.github.distributedsupervisor.internal.transport;
