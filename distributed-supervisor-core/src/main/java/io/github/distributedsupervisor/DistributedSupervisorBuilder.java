@@ -8,7 +8,9 @@ import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.ContextPropagator;
@@ -305,7 +307,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 messageCodec,
                 classLoader,
                 store,
-                settings(),
+                store instanceof ClusterDatabase database ? settingsWith(database) : settings(),
                 calls));
         if (!joinLater) {
             try {
@@ -316,5 +318,20 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
             }
         }
         return supervisor;
+    }
+
+    /** Records follow the rules for a quorum, because only one side of a split runs children. */
+    private Settings settingsWith(ClusterDatabase database) {
+        Settings own = settings();
+        if (own.quorum().isOn()) {
+            throw new IllegalArgumentException("supervisor '" + name + "' has min-nodes=" + own.quorum()
+                    + ", but its database decides which nodes run children. Remove min-nodes");
+        }
+        if (database.toleranceMillis() / 3 < own.lease().toMillis()) {
+            throw new IllegalArgumentException("supervisor '" + name + "' has a lease of " + own.lease()
+                    + ", so cluster.outage-tolerance must be at least "
+                    + own.lease().multipliedBy(3));
+        }
+        return settings(Quorum.majority());
     }
 }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor;
 
-import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import java.util.List;
 import java.util.Map;

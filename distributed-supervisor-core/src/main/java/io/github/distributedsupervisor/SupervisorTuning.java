@@ -95,6 +95,10 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     abstract B self();
 
     Settings settings() {
+        return settings(quorum);
+    }
+
+    Settings settings(Quorum effective) {
         return new Settings(
                 callTimeout,
                 startTimeout,
@@ -115,7 +119,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
                 restartBackOff,
                 nodes,
                 placement,
-                quorum,
+                effective,
                 lease,
                 historySize,
                 FAILOVER_SLICE,

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +26,9 @@ final class CommonSettings {
     static Map<String, String> of(SupervisorAssembly.Plan plan) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("backup-count", Integer.toString(plan.settings().backupCount()));
+        if (plan.store() instanceof ClusterDatabase) { // only then, because earlier versions would see a difference
+            settings.put("cluster.type", "database");
+        }
         settings.put("codec", kindOf(plan.codec()));
         settings.put("lease", plan.settings().lease().toString());
         settings.put("min-nodes", plan.settings().quorum().toString());

@@ -94,6 +94,7 @@ final class CoordinatorClient {
 
     private <R extends ChildRequest.Named> void attempt(
             Sender<R> remote, R request, long deadline, long pause, CompletableFuture<NodeReply> result) {
+        directory.requireAccess();
         String coordinator = directory.coordinatorOf(request.name());
         if (coordinator == null) {
             String why = directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children";

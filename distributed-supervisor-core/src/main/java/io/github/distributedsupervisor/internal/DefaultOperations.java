@@ -27,6 +27,7 @@ import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.LossForecast;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
@@ -83,6 +84,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public SupervisorOverview overview() {
+        parts.directory().requireAccess();
         Map<SupervisorNode, Long> hosted = new LinkedHashMap<>();
         Map<SupervisorNode, Double> load = new HashMap<>();
         ChildCounts sum = new ChildCounts(Map.of());
@@ -103,6 +105,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public ChildPage children(ChildQuery query) {
+        parts.directory().requireAccess();
         List<SupervisorNode> asked = parts.directory().nodes();
         String wanted = query.node();
         if (wanted != null) {
@@ -360,6 +363,11 @@ final class DefaultOperations implements SupervisorOperations {
     }
 
     @Override
+    public Optional<NodeRole> role() {
+        return parts.node().role();
+    }
+
+    @Override
     public int acceptLostNodes() {
         coordinators.requireOpen();
         return parts.node().acceptLostNodes();
@@ -390,6 +398,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     /** If the node with the record has just died, the read is repeated until a backup answers. */
     private CompletableFuture<@Nullable ChildRecord> read(String name) {
+        parts.directory().requireAccess();
         return parts.registry().readUntilAnswered(ChildSpec.checkName(name));
     }
 

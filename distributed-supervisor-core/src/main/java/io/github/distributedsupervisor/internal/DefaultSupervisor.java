@@ -112,6 +112,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
 
     /** Throws an exception instead of waiting for a node that cannot become ready while the caller waits. */
     private void requireNodes() {
+        parts.directory().requireAccess();
         if (Thread.currentThread() == creator
                 && parts.directory().view().readyNodes().isEmpty()) {
             throw new ChildUnavailableException(CoordinatorClient.BEFORE_START);
@@ -283,6 +284,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public Map<String, ChildInfo> children() {
         coordinators.requireOpen();
+        parts.directory().requireAccess();
         // records contain states, so all of them together may not fit into one process
         PartitionTable partitions = parts.directory().partitions();
         List<Object> keys = List.copyOf(partitions.keysWhere((partition, owner) -> true));

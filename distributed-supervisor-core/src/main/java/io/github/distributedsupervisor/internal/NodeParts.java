@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.coordinator.ActionRunner;
 import io.github.distributedsupervisor.internal.coordinator.AuditRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Auditor;
@@ -69,7 +69,7 @@ public class NodeParts {
             Consumer<Consumer<NodeReply>> undrainAsAsked) {
         this.context = context;
         NodeDirectory directory = context.directory();
-        QuorumGuard guard = context.guard();
+        Authority guard = context.guard();
         Threads threads = context.threads();
         Time time = context.time();
         this.storeRestore = new StoreRestore(context.registry(), directory.partitions(), time, threads.store());
@@ -120,7 +120,11 @@ public class NodeParts {
             threads.control().execute(unsaved::settle);
         };
 
-        this.keeper = new LeaseKeeper(context, relay, stopChildren, letChildrenRun, leaseThread);
+        this.keeper = new LeaseKeeper(
+                context,
+                relay,
+                new LeaseKeeper.Children(stopChildren, letChildrenRun, () -> host.count() == 0, loop::wake),
+                leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         runner.wakes(loop);
         coordinator.onMissingRecord(loop::wake);
@@ -148,11 +152,11 @@ public class NodeParts {
 
     /**
      * Lets this node take part: announces it if it takes children, asks for the first lease and starts the
-     * {@link ReconcileLoop}. Waits at most two seconds for the other nodes, and two more for the lease.
+     * {@link ReconcileLoop}. Waits at most two seconds for the other nodes, and a limited time for the lease.
      */
     public CompletableFuture<Void> join(boolean takesChildren) {
         return (takesChildren ? become(NodeState.READY) : CompletableFuture.completedFuture(true))
-                .thenComposeAsync(known -> context.threads().within(SOON_MILLIS, keeper.start()), Runnable::run)
+                .thenComposeAsync(known -> keeper.start(takesChildren), Runnable::run)
                 .thenRunAsync(loop::start, Runnable::run);
     }
 

@@ -19,9 +19,12 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -40,6 +43,8 @@ final class NodeRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
     /** Longer than all time limits of a node's start together. */
     private static final long JOIN_MILLIS = 5_000;
+
+    private static final int LEASES_TO_JOIN = 5;
     // join waits for the store, so that its children can be found right after the start of all nodes
     private static final long RESTORE_MILLIS = 10_000;
     private static final long TERMINATION_MILLIS = 1_000;
@@ -119,11 +124,16 @@ final class NodeRuntime {
                 LOG.info("this node takes no children: it is not one of {}", settings.nodes());
             }
             node.merge.listen(context.hazelcast());
-            await(node.join(takesChildren), JOIN_MILLIS);
+            await(
+                    node.join(takesChildren),
+                    JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
+            if (!context.guard().isAdmitted()) {
+                return; // a standby restores nothing, and has said why
+            }
             if (!context.guard().holds()) {
                 LOG.info(
-                        "this node runs no children before the {} nodes are together that min-nodes requires",
-                        context.guard().needed());
+                        "this node runs no children yet: {}",
+                        Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
             await(node.storeRestore.first(), RESTORE_MILLIS);
         }
@@ -148,7 +158,9 @@ final class NodeRuntime {
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
     synchronized boolean drain(Duration timeout) {
-        return leave(timeout, true, "drain");
+        boolean emptied = leave(timeout, true, "drain");
+        node.keeper.policy.retire(false);
+        return emptied;
     }
 
     /**
@@ -240,6 +252,10 @@ final class NodeRuntime {
         return node.queries.report(drained, context.registry().storeReport());
     }
 
+    Optional<NodeRole> role() {
+        return context.guard().role();
+    }
+
     LeaseKeeper keeper() {
         return node.keeper;
     }
@@ -319,15 +335,16 @@ final class NodeRuntime {
             return false;
         }
         leave(settings.drainTimeout(), false, "close");
+        await(node.keeper.policy.retire(true), settings.lease().toMillis());
         closed.set(true);
         HazelcastEvents listening = hazelcastEvents;
         if (listening != null) {
             listening.close();
         }
         try {
+            node.keeper.close();
             if (joined.get()) {
                 node.loop.close();
-                node.keeper.close();
                 node.merge.close(context.hazelcast());
             }
             context.transport().detach();

@@ -66,6 +66,7 @@ public final class SplitMerge implements LifecycleListener {
             case MERGING -> {
                 suspend();
                 await(stopChildren());
+                keeper.policy.beforeMerge();
             }
             case MERGED, MERGE_FAILED -> goOn();
             default -> {}
@@ -103,7 +104,7 @@ public final class SplitMerge implements LifecycleListener {
     /** Announces this node again and asks for a lease. Called after a merge, even if it failed. */
     public void goOn() {
         context.guard().moved();
-        context.directory().announceNewId();
+        context.directory().announceAnew();
         keeper.resume();
     }
 }

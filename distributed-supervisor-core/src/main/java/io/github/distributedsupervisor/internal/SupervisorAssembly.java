@@ -11,14 +11,19 @@ import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.group.GroupRules;
+import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -111,16 +116,28 @@ public final class SupervisorAssembly {
             listeners.add(recorder);
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
+        Lease lease = new Lease(settings.lease(), time.clock(), hazelcast.getLifecycleService()::isRunning);
+        ChildStore store = plan.store();
+        Authority guard;
+        if (store instanceof ClusterDatabase database) {
+            GroupGuard.Setup setup = GroupGuard.Setup.of(
+                    database,
+                    NodeIdentity.addressOf(hazelcast.getCluster().getLocalMember()),
+                    role -> events.dispatch(listener -> listener.roleChanged(role)));
+            store = database.fencedFor(setup.id());
+            GroupRules rules = new GroupRules();
+            guard = new GroupGuard(setup, rules, new ListChanges(rules), time, lease);
+        } else {
+            guard = Authority.of(settings.quorum(), time, lease);
+        }
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
-                new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store(), threads.store(), time),
+                new Registry.Place(hazelcast, maps, name, settings.backupCount(), store, threads.store(), time),
                 threads.control(),
                 threads.scheduler(),
                 closed::get);
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
-        QuorumGuard guard =
-                new QuorumGuard(settings.quorum(), settings.lease(), time, hazelcast.getLifecycleService()::isRunning);
         if (settings.quorum().isOn()) {
             RecordMergePolicy.expectQuorum(hazelcast);
         }

@@ -20,7 +20,7 @@ public class ClusterTime implements Time {
     }
 
     /** The clock of this machine, for times that only this node uses. */
-    Time clock() {
+    public Time clock() {
         return clock;
     }
 

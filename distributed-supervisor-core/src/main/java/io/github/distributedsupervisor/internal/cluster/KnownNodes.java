@@ -37,7 +37,7 @@ final class KnownNodes {
     private final PartitionTable partitions;
     private final NodeIdentity identity;
     private final String settings;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final Set<String> types;
     private final ClusterTime time;
     private final FormatAgreement format = new FormatAgreement();
@@ -56,7 +56,7 @@ final class KnownNodes {
             HazelcastInstance hazelcast,
             PartitionTable partitions,
             NodeIdentity identity,
-            QuorumGuard guard,
+            Authority guard,
             Set<String> types,
             ClusterTime time) {
         this.hazelcast = hazelcast;
@@ -76,6 +76,9 @@ final class KnownNodes {
     }
 
     NodeState state() {
+        if (!guard.isAdmitted()) {
+            return NodeState.ABSENT;
+        }
         return state == NodeState.READY && hangs.getAsBoolean() ? NodeState.HANGING : state;
     }
 
@@ -99,8 +102,8 @@ final class KnownNodes {
         others.values().removeIf(other -> other.state() == NodeState.ABSENT && !left.contains(other.node()));
     }
 
-    /** Called when this node may have a new id. Makes the next announcement newer than the earlier ones. */
-    synchronized void announceNewId() {
+    /** Makes the next announcement newer than the earlier ones. */
+    synchronized void announceAnew() {
         if (state != NodeState.ABSENT) {
             become(state);
         }
@@ -125,7 +128,9 @@ final class KnownNodes {
                 version,
                 guard.electorate(),
                 types,
-                state == NodeState.ABSENT ? 0 : time.epochMillis());
+                state == NodeState.ABSENT ? 0 : time.epochMillis(),
+                Announcement.FORMAT,
+                guard.standing());
     }
 
     SupervisorNode describeSelf() {

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The permission to run children for a limited time. The other nodes must renew it. It ends as soon as one of two
@@ -13,27 +14,37 @@ import java.util.function.BooleanSupplier;
  * <p>The idea comes from Gray and Cheriton, "Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache
  * Consistency", SOSP 1989. The holder of a lease stops by itself, so the others only have to wait.
  */
-class Lease {
+public class Lease {
 
     private final Duration length;
     private final Time time;
     private final BooleanSupplier memberRuns;
     private volatile Moment until;
+    private @Nullable Moment revoked;
     private volatile boolean lapsed;
     private volatile boolean everHeld;
 
     /** A moment on both clocks. */
-    record Moment(long nanos, long epochMillis) {}
+    public record Moment(long nanos, long epochMillis) {}
 
     /** @param memberRuns tells whether the Hazelcast member of this node still runs; called before each message */
-    Lease(Duration length, Time time, BooleanSupplier memberRuns) {
+    public Lease(Duration length, Time time, BooleanSupplier memberRuns) {
         this.length = length;
         this.time = time;
         this.memberRuns = memberRuns;
         this.until = now();
     }
 
-    Time time() {
+    /** Another period that ends by the same two clocks. It has not begun. */
+    public Lease another(Duration otherLength) {
+        return new Lease(otherLength, time, () -> true);
+    }
+
+    public Duration length() {
+        return length;
+    }
+
+    public Time time() {
         return time;
     }
 
@@ -91,11 +102,20 @@ class Lease {
      * @param asked when they were asked; the lease starts then, not when they answered
      */
     public synchronized void renew(Moment asked) {
+        if (revoked != null && asked.nanos() - revoked.nanos() <= 0) {
+            return;
+        }
         Moment end = new Moment(asked.nanos() + length.toNanos(), asked.epochMillis() + length.toMillis());
         if (end.nanos() - until.nanos() > 0) {
             until = end;
         }
         everHeld = true;
+    }
+
+    /** Ends the lease now, and ignores the answers to all earlier questions. */
+    public synchronized void revoke() {
+        drop();
+        revoked = until;
     }
 
     /** Ends the lease now. */

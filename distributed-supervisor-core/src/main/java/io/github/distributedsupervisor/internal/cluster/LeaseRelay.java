@@ -34,7 +34,7 @@ public final class LeaseRelay {
 
     private final NodeDirectory directory;
     private final Transport transport;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final int directNodes;
     private final long gatherMillis;
     private final ScheduledExecutorService thread;
@@ -155,7 +155,7 @@ public final class LeaseRelay {
         CompletableFuture<NodeReply> result = new CompletableFuture<>();
         Set<String> confirmedBy = ConcurrentHashMap.newKeySet();
         // a majority also without a quorum: after this answer, the senders no longer repeat their announcements to all
-        int needed = Math.max(guard.needed(), roster.nodes().size() / 2 + 1);
+        int needed = Math.max(guard.report().needed(), roster.nodes().size() / 2 + 1);
         AtomicInteger open = new AtomicInteger(roster.nodes().size());
         for (String node : roster.nodes()) {
             transport

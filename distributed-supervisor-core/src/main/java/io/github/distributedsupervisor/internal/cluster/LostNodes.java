@@ -18,7 +18,7 @@ public final class LostNodes {
     private static final long LATELY_MILLIS = 60_000;
 
     private final Time time;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final Map<String, Loss> losses = new ConcurrentHashMap<>();
     private final Map<String, Long> notReadySince = new ConcurrentHashMap<>();
     private final Map<String, Long> diedWithSuspects = new HashMap<>();
@@ -31,7 +31,7 @@ public final class LostNodes {
      */
     private record Loss(long noticedAt, long diedAt) {}
 
-    public LostNodes(Time time, QuorumGuard guard) {
+    public LostNodes(Time time, Authority guard) {
         this.time = time;
         this.guard = guard;
     }

@@ -14,7 +14,7 @@ public record NodeContext(
         Registry registry,
         Transport transport,
         Threads threads,
-        QuorumGuard guard,
+        Authority guard,
         Time time,
         Settings settings) {
 

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Knows which nodes run this supervisor, and in which state they are. Each node announces its changes to all members,
  * and repeats the announcement at its sweeps. So nothing depends on a membership event.
  *
- * <p>This class also tells {@link QuorumGuard} about the other nodes, so that both always use the same data.
+ * <p>This class also tells {@link Authority} about the other nodes, so that both always use the same data.
  */
 public class NodeDirectory {
 
@@ -51,7 +51,7 @@ public class NodeDirectory {
     private final NodeEvents events;
     private final PlacementStrategy strategy;
     private final NodeIdentity identity;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final KnownNodes known;
     private final ClusterTime time;
     private long repetitions;
@@ -67,7 +67,7 @@ public class NodeDirectory {
             Transport transport,
             NodeEvents events,
             PlacementStrategy strategy,
-            QuorumGuard guard,
+            Authority guard,
             Set<String> types) {
 
         public Parts {
@@ -125,6 +125,11 @@ public class NodeDirectory {
         return guard.shortage();
     }
 
+    /** Throws an exception on a standby, which knows nothing about the children. */
+    public void requireAccess() {
+        guard.requireAccess();
+    }
+
     /** The cluster time, which all times in records use. */
     public long epochMillis() {
         return time.epochMillis();
@@ -156,9 +161,9 @@ public class NodeDirectory {
         return known.state();
     }
 
-    /** Announces this node again after a merge, because it may have a new id. */
-    public void announceNewId() {
-        known.announceNewId();
+    /** Announces this node again, because it may have a new id after a merge, or was admitted or excluded. */
+    public void announceAnew() {
+        known.announceAnew();
         exchange();
     }
 
@@ -259,9 +264,12 @@ public class NodeDirectory {
         Announcement announcement = reply.announcement();
         if (announcement != null) {
             learn(announcement);
-        } else if (reply.status() == NodeReply.Status.NONE && known.learnNoneAt(member)) {
-            gone(member);
-            onChange.run();
+        } else if (reply.status() == NodeReply.Status.NONE) {
+            guard.noneAt(member);
+            if (known.learnNoneAt(member)) {
+                gone(member);
+                onChange.run();
+            }
         }
     }
 
@@ -295,8 +303,7 @@ public class NodeDirectory {
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);
-        guard.learn(
-                announcement.electorate(), announcement.state() != NodeState.ABSENT && isMember(announcement.node()));
+        guard.learn(announcement, isMember(announcement.node()));
         if (before == null || !before.settings().equals(announcement.settings())) {
             guard.waitsForLeasesOf(NodeIdentity.leaseIn(announcement.settings()));
         }
@@ -366,9 +373,9 @@ public class NodeDirectory {
 
     /**
      * The members that this node asks for its lease: the other nodes that take part, and members that have not answered
-     * yet whether they run this supervisor. Also tells {@link QuorumGuard} which members there are.
+     * yet whether they run this supervisor. Also tells {@link Authority} which members there are.
      */
-    Map<String, Address> electorate() {
+    public Map<String, Address> electorate() {
         Map<String, Address> electorate = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> silent = new HashSet<>();

@@ -73,7 +73,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
                 .toList();
     }
 
-    static String addressOf(Member member) {
+    public static String addressOf(Member member) {
         return member.getAddress().getHost() + ":" + member.getAddress().getPort();
     }
 

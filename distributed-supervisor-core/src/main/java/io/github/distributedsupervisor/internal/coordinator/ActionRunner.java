@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
@@ -41,7 +41,7 @@ public final class ActionRunner {
     private final Claims claims;
     private final RecordRepair repair;
     private final PoisonRecords poisonRecords;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final Threads threads;
     private final WaitingMoves waiting;
     private final Set<String> moving = ConcurrentHashMap.newKeySet();

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -22,7 +22,7 @@ public record ChildRequestHandler(
         UnsavedStates unsaved,
         Consumer<Consumer<NodeReply>> drain,
         Consumer<Consumer<NodeReply>> undrain,
-        QuorumGuard guard,
+        Authority guard,
         OpenRequests open) {
 
     /** Any thread. */

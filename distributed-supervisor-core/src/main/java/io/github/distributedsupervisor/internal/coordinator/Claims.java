@@ -102,7 +102,8 @@ public final class Claims {
             return;
         }
         byte[] state = unsaved.stateFor(record);
-        ChildRecord anew = record.claimedBy(directory.self(), context.time().epochMillis());
+        long now = context.time().epochMillis();
+        ChildRecord anew = record.claimedBy(directory.self(), context.guard().lowestIncarnation(now), now);
         ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
         Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());

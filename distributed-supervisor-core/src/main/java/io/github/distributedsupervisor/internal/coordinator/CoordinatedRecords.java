@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class CoordinatedRecords {
     }
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        BooleanSupplier trusted = context.guard().beginRead(context.directory()::members);
         context.registry()
                 .read(name)
                 .whenCompleteAsync(
@@ -35,7 +37,7 @@ public final class CoordinatedRecords {
                             ChildFailure unreadable = record != null && record.unreadable()
                                     ? record.history().lastFailure()
                                     : null;
-                            if (failure != null) {
+                            if (failure != null || !trusted.getAsBoolean()) {
                                 replyTo.accept(NodeReply.RETRY);
                             } else if (unreadable != null) {
                                 replyTo.accept(NodeReply.failed(unreadable));

@@ -201,7 +201,8 @@ public final class Coordinator {
             return;
         }
         long now = time.epochMillis();
-        ChildRecord created = ChildRecord.create(RunPlanner.begin(spec, now), previous, node, id, now);
+        ChildRecord created = ChildRecord.create(
+                RunPlanner.begin(spec, now), previous, node, id, context.guard().lowestIncarnation(now), now);
         Consumer<NodeReply> failed = reply -> {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);

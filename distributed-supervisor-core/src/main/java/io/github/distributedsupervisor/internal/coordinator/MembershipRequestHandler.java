@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * Handles requests about leases and the states of nodes, on the thread that receives them. Other nodes cannot continue
  * without the answers, so nothing may delay them, not even a control thread that hangs.
  */
-public record MembershipRequestHandler(NodeDirectory directory, QuorumGuard guard, LeaseRelay relay) {
+public record MembershipRequestHandler(NodeDirectory directory, Authority guard, LeaseRelay relay) {
 
     void handle(MembershipRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof MembershipRequest.AskLease lease) {
@@ -41,7 +41,7 @@ public record MembershipRequestHandler(NodeDirectory directory, QuorumGuard guar
         if (isMember) {
             directory.learn(sender);
         } else {
-            guard.learn(sender.electorate(), false);
+            guard.learn(sender, false);
         }
         return isMember && guard.confirm(sender.node(), sender.state(), directory.members())
                 ? NodeReply.confirmed(directory.own(), guard.wasConfirmed())

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,8 @@ public final class ReconcileLoop {
     private volatile boolean news = true;
     private boolean sweep;
     private boolean underWay;
+    /** Whether the records that the current pass has read are fit for decisions. */
+    private BooleanSupplier trusted = () -> false;
     /** Counts sweeps instead of time, so that a slow step or a pause does not let a second pass begin. */
     private int sweepsSinceStep;
 
@@ -198,7 +201,8 @@ public final class ReconcileLoop {
             directory.repeatAnnouncement();
             host.lookForStuckChildren();
         }
-        if (context.guard().holds()) {
+        trusted = context.guard().beginRead(directory::members);
+        if (context.guard().holds() && trusted.getAsBoolean()) {
             // must be taken before the records are read
             Set<String> names = quiet.begin(
                     directory.partitions().look(),
@@ -213,7 +217,7 @@ public final class ReconcileLoop {
                 compareOnly(names, sweeps);
             }
         } else {
-            over(); // the loop is woken when this node gets a lease
+            over(); // the loop is woken when this node gets a lease, or has compared the records
         }
     }
 
@@ -399,6 +403,10 @@ public final class ReconcileLoop {
         // considered dead if it were missing in the view
         ClusterView view = directory.view();
         lost.see(view, directory.nodes());
+        if (!trusted.getAsBoolean()) {
+            over();
+            return;
+        }
         listener.see(names, coordinated, hosted);
         host.catalog.coordinates(
                 names,

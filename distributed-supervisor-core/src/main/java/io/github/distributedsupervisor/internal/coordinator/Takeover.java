@@ -1,18 +1,19 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,7 @@ final class Takeover {
     private final NodeContext context;
     private final ChildHost host;
     private final Claims claims;
-    private final QuorumGuard guard;
+    private final Authority guard;
     private final Threads threads;
     private final long answerMillis;
     private final Function<Action.Assign, CompletableFuture<NodeReply>> assign;
@@ -66,7 +67,7 @@ final class Takeover {
      * necessary because a record may come from a backup that missed the last claim. A node that runs such a child
      * writes the record again by itself.
      *
-     * <p>Nothing is assigned until the nodes that answered are a quorum, and none of them knows a lost node that could
+     * <p>Nothing is assigned until the nodes that answered are enough, and none of them knows a lost node that could
      * still run children. If the slice is empty, this only finds out whether this node may create and claim
      * children again.
      *
@@ -80,47 +81,44 @@ final class Takeover {
         }
         Map<String, Long> names = new HashMap<>();
         slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
-        AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), 0);
+        AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), guard.term());
         long askedAt = host.time.millis();
-        List<CompletableFuture<NodeReply>> answers = new ArrayList<>();
-        for (String node : view.states().keySet()) {
-            if (!node.equals(view.self()) && view.stateOf(node) != NodeState.ABSENT) {
-                answers.add(context.peers().answer(node, question, answerMillis));
-            }
+        Map<String, CompletableFuture<NodeReply>> answers = new LinkedHashMap<>();
+        for (String node : guard.witnesses(view)) {
+            answers.put(node, context.peers().answer(node, question, answerMillis));
         }
-        return allOf(answers)
+        return allOf(answers.values())
                 .handleAsync(
                         (ignored, failure) -> {
                             boolean late = host.time.millis() - askedAt > answerMillis; // their promises may be over
-                            if (failure != null || late || answers.stream().anyMatch(Takeover::isMissing)) {
+                            if (failure != null
+                                    || late
+                                    || answers.values().stream().anyMatch(Takeover::isMissing)) {
                                 // a node did not answer: claim nothing until it answers or is no longer a member
                                 LOG.debug("cannot ask all nodes about {} children yet", names.size(), failure);
                                 wakeAfter.accept(100);
                                 return CompletableFuture.completedFuture(false);
                             }
-                            return assignIfAgreed(
-                                    slice,
-                                    names,
-                                    answers.stream()
-                                            .map(answer -> answer.getNow(NodeReply.NONE))
-                                            .toList());
+                            Map<String, NodeReply> replies = new HashMap<>();
+                            answers.forEach((node, answer) -> replies.put(node, answer.getNow(NodeReply.NONE)));
+                            return assignIfAgreed(slice, question, replies);
                         },
                         threads.control())
                 .thenComposeAsync(assigned -> assigned, Runnable::run);
     }
 
     private CompletableFuture<Boolean> assignIfAgreed(
-            WaitingClaims.Slice slice, Map<String, Long> names, List<NodeReply> answers) {
+            WaitingClaims.Slice slice, AuditRequest.AskTakeover question, Map<String, NodeReply> answers) {
         Set<String> members = slice.view().members();
-        Set<String> running = new HashSet<>(running(names).keySet());
+        Set<String> running = new HashSet<>(running(question.incarnations()).keySet());
         long holdMillis = guard.giveUp(members);
-        for (NodeReply reply : answers) {
+        for (NodeReply reply : answers.values()) {
             NodeReply.TakeoverAnswer answer = NodeReply.TakeoverAnswer.of(reply);
             running.addAll(answer.running().keySet());
             holdMillis = Math.max(holdMillis, answer.holdMillis());
         }
-        if (!guard.isQuorum(1 + answers.size())) {
-            // no retry: without a quorum, this node loses its lease too
+        if (!guard.areEnough(question.term(), answers)) {
+            // no retry: this node loses its lease too, or the change of the term wakes the loop
             return CompletableFuture.completedFuture(false);
         }
         if (holdMillis > 0) {
@@ -128,7 +126,7 @@ final class Takeover {
             return CompletableFuture.completedFuture(false);
         }
         if (!guard.isClear(members)) {
-            guard.cleared(members);
+            guard.cleared(question.term(), members);
             wake.run();
         }
         List<CompletableFuture<NodeReply>> assigned = new ArrayList<>();
@@ -143,7 +141,7 @@ final class Takeover {
         return allOf(assigned).thenApplyAsync(all -> true, Runnable::run);
     }
 
-    private static CompletableFuture<Void> allOf(List<CompletableFuture<NodeReply>> answers) {
+    private static CompletableFuture<Void> allOf(Collection<CompletableFuture<NodeReply>> answers) {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
     }
 
@@ -153,6 +151,9 @@ final class Takeover {
 
     /** Answers the question of another node. Any thread. */
     NodeReply answer(AuditRequest.AskTakeover question) {
+        if (question.term() != guard.term()) {
+            return NodeReply.RETRY;
+        }
         long hold = guard.giveUp(question.members());
         return new NodeReply.TakeoverAnswer(running(question.incarnations()), hold).toReply();
     }

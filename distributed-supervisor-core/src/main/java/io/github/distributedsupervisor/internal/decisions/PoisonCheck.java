@@ -159,7 +159,8 @@ final class PoisonCheck {
         return suspects.known().stream()
                 .noneMatch(other -> !other.name().equals(record.name())
                         && deathsOf(other) >= deathsOf(record) - 1
-                        && Math.abs(other.incarnation() - record.incarnation()) < PoisonSuspicion.NOTICE_MILLIS);
+                        && Math.abs(other.history().movedAt() - record.history().movedAt())
+                                < PoisonSuspicion.NOTICE_MILLIS);
     }
 
     /** Whether the child is probably harmless: others were involved in more deaths, or many others in the same one. */

@@ -29,7 +29,9 @@ public record Group(long term, long beat, Set<String> nodes, long waitMillis, lo
 
     /** Reads the text of {@link #list}. */
     public static Set<String> nodesOf(String list) {
-        return list.isBlank() ? Set.of() : new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
+        return list.isBlank()
+                ? Set.of()
+                : new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
     }
 
     /** The nodes as one text, which is the same for the same nodes. */

@@ -244,6 +244,7 @@ public final class Messenger {
 
     private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
         try {
+            channels.whereabouts.requireAccess();
             channels.send(name, pending);
         } catch (RuntimeException e) {
             if (sending != null) {

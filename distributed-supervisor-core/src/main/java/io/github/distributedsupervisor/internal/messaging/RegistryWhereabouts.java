@@ -48,6 +48,11 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     @Override
+    public void requireAccess() {
+        directory.requireAccess();
+    }
+
+    @Override
     public CompletableFuture<Found> find(String name) {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));

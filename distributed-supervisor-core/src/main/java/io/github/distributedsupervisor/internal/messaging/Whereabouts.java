@@ -9,6 +9,9 @@ interface Whereabouts {
     /** Whether this node has a mailbox for the child now. */
     boolean isHere(String name);
 
+    /** Throws an exception when this node cannot know where children are. */
+    default void requireAccess() {}
+
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 

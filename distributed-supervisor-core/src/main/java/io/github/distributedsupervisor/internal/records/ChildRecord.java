@@ -177,6 +177,17 @@ public record ChildRecord(
     /** Creates the record of a new child. Without a host it waits until a node can run it. */
     public static ChildRecord create(
             StoredSpec spec, @Nullable ChildRecord previous, @Nullable String host, UUID startId, long now) {
+        return create(spec, previous, host, startId, now, now);
+    }
+
+    /** @param lowest the lowest incarnation that the child may get */
+    public static ChildRecord create(
+            StoredSpec spec,
+            @Nullable ChildRecord previous,
+            @Nullable String host,
+            UUID startId,
+            long lowest,
+            long now) {
         return new ChildRecord(
                 spec,
                 previous == null ? 0 : previous.revision,
@@ -184,7 +195,7 @@ public record ChildRecord(
                 host == null ? Phase.RELEASED : Phase.STARTING,
                 host,
                 null,
-                nextIncarnation(previous == null ? 0 : previous.incarnation, now),
+                nextIncarnation(previous == null ? 0 : previous.incarnation, lowest),
                 startId,
                 false,
                 null,
@@ -233,13 +244,19 @@ public record ChildRecord(
      * same host.
      */
     public ChildRecord claimedBy(String newHost, long now) {
+        return claimedBy(newHost, now, now);
+    }
+
+    /** @param lowest the lowest incarnation that the child may get */
+    public ChildRecord claimedBy(String newHost, long lowest, long now) {
         return change(Phase.STARTING, newHost, null, now)
-                .with(nextIncarnation(incarnation, now), established, state, historyOfClaim(newHost, now));
+                .with(nextIncarnation(incarnation, lowest), established, state, historyOfClaim(newHost, now));
     }
 
     private RestartHistory historyOfClaim(String newHost, long now) {
         RestartHistory before = historyOfRun(now);
-        RestartHistory claimed = established && !newHost.equals(host) ? before.moved(now) : before;
+        RestartHistory claimed =
+                (established || underSuspicion()) && !newHost.equals(host) ? before.moved(now) : before;
         PoisonSuspicion suspicion = history.suspicion();
         if (phase == Phase.RELEASED || underSuspicion()) {
             return claimed;
@@ -448,8 +465,8 @@ public record ChildRecord(
                 changedAt);
     }
 
-    private static long nextIncarnation(long previous, long now) {
-        return Math.max(previous + 1, now);
+    private static long nextIncarnation(long previous, long lowest) {
+        return Math.max(previous + 1, lowest);
     }
 
     @Override

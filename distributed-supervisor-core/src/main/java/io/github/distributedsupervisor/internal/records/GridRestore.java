@@ -3,28 +3,35 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.PartitionService;
+import io.github.distributedsupervisor.internal.group.FencedStore.Version;
 import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies records that exist only in the store into the grid. Needed after a restart of all nodes, or when all copies in
- * the grid were lost.
+ * the grid were lost. In the database mode, also replaces records of which the store has a later change.
  */
 final class GridRestore {
 
     private static final int CHUNK = 100;
+    private static final int COMPARED_AT_ONCE = 5_000;
+    private static final Comparator<Version> ORDER =
+            Comparator.comparingLong(Version::incarnation).thenComparingLong(Version::revision);
     private static final int MOST_RELOADED = 500;
     private static final long CHUNK_SECONDS = 60;
 
@@ -96,6 +103,89 @@ final class GridRestore {
     }
 
     /**
+     * Brings grid and store to the later change of each record, by the rules of a merge. Blocks.
+     *
+     * @param partitionKeys one key from each partition, in the order in which they are compared
+     * @param save gets the records that the store lacks
+     * @return the number of records that were copied into the grid
+     */
+    int compare(List<Object> partitionKeys, Consumer<ChildRecord> save) throws Exception {
+        Map<String, Version> versions = store.versions(); // first, so that the grid is not behind only by chance
+        Map<Integer, List<String>> stored =
+                versions.keySet().stream().collect(Collectors.groupingBy(this::partitionOf));
+        int atOnce = Math.max(1, (int) ((long) partitionKeys.size() * COMPARED_AT_ONCE / (versions.size() + 1)));
+        int copied = 0;
+        for (int from = 0; from < partitionKeys.size(); from += atOnce) {
+            List<Object> keys = partitionKeys.subList(from, Math.min(partitionKeys.size(), from + atOnce));
+            Set<String> differing = new TreeSet<>();
+            keys.forEach(key -> differing.addAll(stored.getOrDefault(partitionOf(key), List.of())));
+            Set<String> ahead = new HashSet<>();
+            for (ChildRecord record : present.inPartitions(new HashSet<>(keys))) {
+                Version version = versions.get(record.name());
+                if (record.unreadable() || versionOf(record).equals(version)) {
+                    differing.remove(record.name());
+                } else if (version == null) {
+                    save.accept(record);
+                } else if (ORDER.compare(versionOf(record), version) > 0) {
+                    ahead.add(record.name());
+                }
+            }
+            copied += merge(differing, ahead, save);
+        }
+        return copied;
+    }
+
+    private static Version versionOf(ChildRecord record) {
+        return new Version(record.incarnation(), record.revision(), !record.live());
+    }
+
+    /** @param ahead the names whose later change is in the grid, so that an unreadable row does not replace it */
+    private int merge(Set<String> names, Set<String> ahead, Consumer<ChildRecord> save) throws Exception {
+        int copied = 0;
+        Portions<String> portions = new Portions<>(names, CHUNK);
+        while (portions.hasNext()) {
+            List<CompletableFuture<Boolean>> merged = new ArrayList<>();
+            for (ChildRecord stored : store.load(portions.next()).values()) {
+                portions.count(stored.bytes());
+                if (!stored.unreadable() || !ahead.contains(stored.name())) {
+                    merged.add(merge(null, stored, save)); // a refusal returns the whole record of the grid
+                }
+            }
+            for (CompletableFuture<Boolean> each : merged) {
+                copied += Boolean.TRUE.equals(await(each)) ? 1 : 0;
+            }
+        }
+        return copied;
+    }
+
+    /** Completes with whether the record in the grid was replaced. */
+    private CompletableFuture<Boolean> merge(
+            @Nullable ChildRecord current, ChildRecord stored, Consumer<ChildRecord> save) {
+        if (current != null && (current.unreadable() || ChildRecord.same(current, stored))) {
+            return CompletableFuture.completedFuture(false);
+        }
+        ChildRecord winner = stored.unreadable() ? stored : RecordMerge.merge(current, stored, true);
+        if (current != null && ChildRecord.same(current, winner)) {
+            save.accept(current);
+            return CompletableFuture.completedFuture(false);
+        }
+        CompareAndSet change = new CompareAndSet(current, keepingRevision(winner));
+        return submit(stored.name(), change)
+                .thenComposeAsync(
+                        answer -> {
+                            ChildRecord found = change.complete(answer).current();
+                            if (!answer.applied()) {
+                                return merge(found, stored, save);
+                            }
+                            if (found != null && !found.unreadable() && !ChildRecord.same(found, stored)) {
+                                save.accept(found);
+                            }
+                            return CompletableFuture.completedFuture(true);
+                        },
+                        Runnable::run);
+    }
+
+    /**
      * Loads records again that could not be read, because someone may have repaired or deleted them in the store.
      * Blocks.
      *
@@ -126,19 +216,27 @@ final class GridRestore {
             throws Exception {
         List<CompletableFuture<Outcome>> put = new ArrayList<>();
         for (ChildRecord record : records) {
-            // keeps the revision, because a node that still runs the child compares it
-            ChildRecord same = record.unreadable() ? record : record.withRevision(record.revision() - 1);
-            put.add(submit(record.name(), new CompareAndSet(expected.apply(record), same)));
+            put.add(submit(record.name(), new CompareAndSet(expected.apply(record), keepingRevision(record))));
         }
         for (CompletableFuture<Outcome> each : put) {
-            try {
-                each.get(CHUNK_SECONDS, TimeUnit.SECONDS);
-            } catch (ExecutionException e) {
-                // a record on a member without this library can be left out, because its child could not start anyway
-                if (!RegistrySerialization.isOfForeignMember(e)) {
-                    throw e;
-                }
+            await(each);
+        }
+    }
+
+    /** A node that still runs the child compares the revision, so writing the record must not change it. */
+    private static ChildRecord keepingRevision(ChildRecord record) {
+        return record.unreadable() ? record : record.withRevision(record.revision() - 1);
+    }
+
+    private static <T> @Nullable T await(CompletableFuture<T> change) throws Exception {
+        try {
+            return change.get(CHUNK_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            // a record on a member without this library can be left out, because its child could not start anyway
+            if (!RegistrySerialization.isOfForeignMember(e)) {
+                throw e;
             }
+            return null;
         }
     }
 

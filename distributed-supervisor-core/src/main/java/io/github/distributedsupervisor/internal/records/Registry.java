@@ -7,11 +7,13 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -296,6 +298,30 @@ public class Registry implements Records {
      */
     public int restore(Set<Object> partitionKeys) throws Exception {
         return stored == null ? 0 : new GridRestore(partitions, map, stored.reader()).run(partitionKeys);
+    }
+
+    /**
+     * Brings the grid and a {@link FencedStore} to the later change of each record. Blocks.
+     *
+     * @param partitionKeys one key from each partition, in the order in which they are compared
+     * @return the number of records that were copied into the grid
+     * @throws Exception when the store or the grid does not answer
+     */
+    public int compareWithStore(List<Object> partitionKeys) throws Exception {
+        StoreClient store = Objects.requireNonNull(stored);
+        return new GridRestore(partitions, map, store.reader()).compare(partitionKeys, store::save);
+    }
+
+    /** Forgets the changes that the store does not have, because other nodes have taken over the children. */
+    public void dropUnsaved() {
+        if (stored != null) {
+            stored.dropAll();
+        }
+    }
+
+    /** Removes all records from the grid, but not from the store. Blocks. */
+    public void clearGrid() {
+        map.clear();
     }
 
     /**

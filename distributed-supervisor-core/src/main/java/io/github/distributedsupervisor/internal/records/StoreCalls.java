@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Calls a {@link ChildStore} with a time limit. After the limit the caller gets a failure, and only the thread of the
  * call still waits.
  */
-final class StoreCalls {
+public final class StoreCalls {
 
     /**
      * When a call that hangs is interrupted. This is much later than its time limit, because an interruption can close
@@ -106,7 +106,7 @@ final class StoreCalls {
     }
 
     /** The text of a failure with its first cause, which the exceptions of frameworks often leave out. */
-    static String explain(Throwable failure) {
+    public static String explain(Throwable failure) {
         Throwable first = failure;
         for (int depth = 0; first.getCause() != null && depth < MOST_CAUSES; depth++) {
             first = first.getCause();

@@ -238,6 +238,23 @@ final class StoreClient {
         saveReady();
     }
 
+    /** Gives up all records that are not saved yet. */
+    void dropAll() {
+        List<Waiter> waiters = new ArrayList<>();
+        synchronized (this) {
+            attempts.forEach(attempt -> waiters.addAll(attempt.waiters));
+            for (Unsaved entry : unsaved.values()) {
+                waiters.addAll(entry.waiters);
+                entry.waitsForRetry = false;
+            }
+            attempts.clear();
+            unsaved.clear();
+            ready.clear();
+            postponed.clear();
+        }
+        answer(waiters, new IllegalStateException("the database does not list this node as active"));
+    }
+
     private void saveReady() {
         for (Attempt attempt = begin(); attempt != null; attempt = begin()) {
             Attempt begun = attempt;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
+import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
 import java.util.HashMap;
@@ -43,6 +44,11 @@ final class StoreReader {
     /** Blocks. */
     Set<String> names() {
         return read(NAMES_MILLIS, ChildStore::names);
+    }
+
+    /** Only for a {@link FencedStore}. Blocks. */
+    Map<String, FencedStore.Version> versions() {
+        return read(NAMES_MILLIS, store -> ((FencedStore) store).versions());
     }
 
     /**

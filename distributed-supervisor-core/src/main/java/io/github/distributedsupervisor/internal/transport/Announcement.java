@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Standing;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param types the types of children that it can run; null for all types
  * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
  * @param format the newest format of values that it reads; 0 for a node from before format 7
+ * @param standing null unless a database decides which nodes run children
  */
 public record Announcement(
         String node,
@@ -29,7 +31,8 @@ public record Announcement(
         Electorate electorate,
         @Nullable Set<String> types,
         long time,
-        int format) {
+        int format,
+        @Nullable Standing standing) {
 
     /** The newest format of values that this version reads. */
     public static final int FORMAT = 7;
@@ -45,11 +48,12 @@ public record Announcement(
             Electorate electorate,
             @Nullable Set<String> types,
             long time) {
-        this(node, name, state, children, settings, version, electorate, types, time, FORMAT);
+        this(node, name, state, children, settings, version, electorate, types, time, FORMAT, null);
     }
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
-        return new Announcement(node, name, state, children, settings, version, Electorate.NONE, types, time, format);
+        return new Announcement(
+                node, name, state, children, settings, version, Electorate.NONE, types, time, format, standing);
     }
 }

@@ -7,6 +7,8 @@ import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import java.io.IOException;
 import java.util.HashMap;
@@ -126,6 +128,49 @@ final class WireFormat {
         out.writeStringArray(types == null ? null : types.toArray(String[]::new));
         out.writeLong(announcement.time());
         out.writeInt(announcement.format());
+        if (announcement.standing() != null) {
+            writeStanding(announcement.standing(), out);
+        }
+    }
+
+    private static void writeStanding(Standing standing, ObjectDataOutput out) throws IOException {
+        Group row = standing.row();
+        out.writeString(standing.id());
+        out.writeLong(row.term());
+        out.writeLong(row.beat());
+        out.writeString(row.list());
+        out.writeLong(row.waitMillis());
+        out.writeLong(row.leaseMillis());
+        out.writeLong(row.toleranceMillis());
+        Set<String> proposal = standing.proposal();
+        out.writeStringArray(proposal == null ? null : proposal.toArray(String[]::new));
+        out.writeBoolean(standing.asks());
+        out.writeBoolean(standing.takesChildren());
+        out.writeBoolean(standing.hasBeaten());
+        out.writeLong(standing.leaseMillis());
+        out.writeLong(standing.toleranceMillis());
+    }
+
+    /** A later version that appends a field must write an empty id in place of a missing standing. */
+    private static @Nullable Standing readStanding(ObjectDataInput in) throws IOException {
+        String id = Objects.requireNonNull(in.readString());
+        return id.isEmpty()
+                ? null
+                : new Standing(
+                        id,
+                        new Group(
+                                in.readLong(),
+                                in.readLong(),
+                                Group.nodesOf(Objects.requireNonNull(in.readString())),
+                                in.readLong(),
+                                in.readLong(),
+                                in.readLong()),
+                        setOf(in.readStringArray()),
+                        in.readBoolean(),
+                        in.readBoolean(),
+                        in.readBoolean(),
+                        in.readLong(),
+                        in.readLong());
     }
 
     private static @Nullable Set<String> setOf(String @Nullable [] values) {
@@ -150,6 +195,7 @@ final class WireFormat {
                 new Electorate(in.readInt(), readNumbers(in)),
                 setOf(in.readStringArray()),
                 in.readLong(),
-                in.position() < end ? in.readInt() : 0);
+                in.position() < end ? in.readInt() : 0,
+                in.position() < end ? readStanding(in) : null);
     }
 }

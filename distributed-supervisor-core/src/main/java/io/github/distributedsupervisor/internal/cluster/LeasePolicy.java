@@ -1,0 +1,114 @@
+package io.github.distributedsupervisor.internal.cluster;
+
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gets the lease of this node in the way of one mode. {@link LeaseKeeper} says when. On its thread, unless noted. */
+public abstract class LeasePolicy {
+
+    private static final long SOON_MILLIS = 2_000;
+
+    protected final NodeContext context;
+    protected final NodeDirectory directory;
+    protected final LeaseKeeper keeper;
+    protected final Lease lease;
+
+    /**
+     * The dependencies of a policy.
+     *
+     * @param childless tells whether this node runs no children
+     * @param wake starts a pass over the records
+     */
+    public record Parts(
+            NodeContext context, LeaseKeeper keeper, LeaseRelay relay, BooleanSupplier childless, Runnable wake) {}
+
+    protected LeasePolicy(Parts parts) {
+        this.context = parts.context();
+        this.directory = context.directory();
+        this.keeper = parts.keeper();
+        this.lease = context.guard().lease();
+    }
+
+    /** How long the children wait for a new lease. Other nodes start them after the margin, so they must stop before. */
+    protected long patienceMillis() {
+        return Authority.marginOf(lease.length()).toMillis() / 2;
+    }
+
+    /**
+     * Asks for the next lease while this one holds.
+     *
+     * @param asked the next lease starts then
+     * @param urgent whether somebody waits for the answers
+     */
+    protected abstract void renew(Lease.Moment asked, boolean urgent);
+
+    /** Asks for a lease when there is none. Returns why the children must stop; null while they may wait. */
+    protected abstract @Nullable String recover(boolean outOfPatience);
+
+    /** Called when there is a lease again. */
+    protected void recovered() {}
+
+    /** Called before this node joins another cluster, while that waits. May block. Any thread. */
+    public void beforeMerge() {}
+
+    /** Called when this node has joined another cluster. Any thread. */
+    protected abstract void moved();
+
+    /** Whether no other node can have taken over, as far as this mode can tell without asking. Any thread. */
+    protected boolean isConfirmed() {
+        return false;
+    }
+
+    /** Whether this node has ended its lease on purpose. */
+    protected boolean hasResigned() {
+        return false;
+    }
+
+    /** Called when this node joins. Completes with the first lease, or when it may take long. Any thread. */
+    protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
+        return context.threads().within(SOON_MILLIS, firstLease);
+    }
+
+    /**
+     * Called when this node has handed off its children for good. Any thread.
+     *
+     * @param closes whether it also calls no children any more
+     * @return completes when the others need not wait for this node
+     */
+    public CompletableFuture<?> retire(boolean closes) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** Any thread. */
+    protected void close() {}
+
+    /** Asks a node once. The action gets the answer or the failure, on any thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the next round asks again
+    protected final void askForLease(
+            String peer, Announcement own, BiConsumer<@Nullable NodeReply, @Nullable Throwable> then) {
+        context.transport()
+                .control(peer, new NodeRequest.MembershipRequest.AskLease(own))
+                .whenCompleteAsync(then, Runnable::run);
+    }
+
+    /** Learns from an answer. Returns the announcement in it; null when the answer is no, or there is none. */
+    protected @Nullable Announcement learn(@Nullable NodeReply reply) {
+        Announcement other = reply == null || reply.status() != NodeReply.Status.OK ? null : reply.announcement();
+        if (other != null) {
+            directory.learn(other);
+        }
+        return other;
+    }
+
+    /** A node that has left must not confirm a lease, and this answer may be the first to say that it has left. */
+    boolean confirms(@Nullable NodeReply reply) {
+        Announcement other = learn(reply);
+        return other != null && other.state() != NodeState.ABSENT;
+    }
+}

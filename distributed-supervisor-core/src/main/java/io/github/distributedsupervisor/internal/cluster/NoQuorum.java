@@ -1,0 +1,51 @@
+package io.github.distributedsupervisor.internal.cluster;
+
+import io.github.distributedsupervisor.Quorum;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets each node decide by itself, so that each side of a split runs all children. It still counts the nodes and
+ * confirms their leases, because some of them may need a quorum during a rolling restart that changes the setting.
+ */
+class NoQuorum extends QuorumGuard {
+
+    NoQuorum(ClusterTime time, Lease lease) {
+        super(Quorum.off(), time, lease);
+    }
+
+    @Override
+    protected LeasePolicy policy(LeasePolicy.Parts parts) {
+        return new OwnLeases(parts, this);
+    }
+
+    @Override
+    public synchronized long giveUp(Set<String> members) {
+        return 0;
+    }
+
+    @Override
+    public synchronized boolean isClear(Set<String> members) {
+        return true;
+    }
+
+    @Override
+    public synchronized Set<String> clearance(Set<String> members) {
+        return Set.of();
+    }
+
+    @Override
+    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+        return false;
+    }
+
+    @Override
+    public synchronized @Nullable String shortage() {
+        return null;
+    }
+
+    @Override
+    synchronized boolean mayBeLeftBehind() {
+        return false;
+    }
+}

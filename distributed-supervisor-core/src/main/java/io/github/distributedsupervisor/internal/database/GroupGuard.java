@@ -1,0 +1,389 @@
+package io.github.distributedsupervisor.internal.database;
+
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupRules;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.group.ListChanges;
+import io.github.distributedsupervisor.internal.group.LockFiles;
+import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.group.Successors;
+import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the database decide. Only the nodes that its {@link Group} lists run children. This class keeps what this node
+ * knows about the row, about its own proposal and about the other nodes. Any thread.
+ */
+public class GroupGuard extends Authority {
+
+    final GroupRules rules;
+    final ListChanges changes;
+    final Setup setup;
+    final Roles roles;
+    /** Lasts for the outage tolerance from the last successful beat. */
+    private final Lease beaten;
+    /** The last announcement of each other member. */
+    private final Map<String, Announcement> peers = new HashMap<>();
+
+    private final RecordTrust trust = new RecordTrust();
+    private volatile Group row = Group.NONE;
+    private @Nullable Set<String> proposal;
+    private long waitUntilMillis;
+    private boolean allHeard;
+    private boolean takesChildren;
+    private boolean wantsToBeListed;
+    private volatile boolean admitted;
+    private volatile BooleanSupplier childless = () -> true;
+    private volatile Runnable onChange = () -> {};
+    private final AtomicBoolean lossesAccepted = new AtomicBoolean();
+
+    /**
+     * What the guard needs from outside.
+     *
+     * @param id the id of this node in the list
+     * @param onRole gets each new kind of role; must not block
+     */
+    public record Setup(
+            String id, GroupStore store, Successors successors, long toleranceMillis, Consumer<NodeRole> onRole) {
+
+        /** With a random id. The address in it is only for people. */
+        public static Setup of(ClusterDatabase database, String address, Consumer<NodeRole> onRole) {
+            Path locks = database.lockDirectory();
+            return new Setup(
+                    String.format("%016x@%s", new SecureRandom().nextLong(), address.replace(' ', '_')),
+                    database.openGroup(),
+                    locks == null ? Successors.NONE : new LockFiles(locks),
+                    database.toleranceMillis(),
+                    onRole);
+        }
+    }
+
+    public GroupGuard(Setup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
+        super(time, lease);
+        this.setup = setup;
+        this.rules = rules;
+        this.changes = changes;
+        this.roles = new Roles(this, time);
+        this.beaten = lease.another(Duration.ofMillis(Math.min(setup.toleranceMillis(), Integer.MAX_VALUE)));
+        this.waitUntilMillis = time.millis();
+    }
+
+    @Override
+    protected LeasePolicy policy(LeasePolicy.Parts parts) {
+        GroupLeases policy = new GroupLeases(parts, this);
+        childless = parts.childless();
+        onChange = policy::changed;
+        return policy;
+    }
+
+    // ---- the row
+
+    @Override
+    public synchronized Standing standing() {
+        return new Standing(
+                setup.id(),
+                row,
+                proposal,
+                wantsToBeListed && !row.lists(setup.id()) && childless.getAsBoolean(),
+                takesChildren,
+                !beaten.isOver(),
+                lease().length().toMillis(),
+                setup.toleranceMillis());
+    }
+
+    synchronized void wants(boolean listed, boolean children) {
+        wantsToBeListed = listed;
+        takesChildren = children;
+    }
+
+    /** Learns a row, from the database or from another node. Ignores one that is not newer. */
+    void learn(Group newer) {
+        synchronized (this) {
+            if (newer.term() <= row.term()) {
+                return;
+            }
+            if (newer.waitMillis() > 0 || !newer.nodes().containsAll(row.nodes()) || !row.lists(setup.id())) {
+                trust.doubt();
+            }
+            row = newer;
+            proposal = null;
+            waitUntilMillis = Math.max(waitUntilMillis, time.millis() + newer.waitMillis());
+            resignIfUnlisted();
+        }
+        onChange.run();
+    }
+
+    /** Binds this node to a list until it knows a later term. Returns false when it knows one already. */
+    synchronized boolean propose(Group over, Set<String> nodes) {
+        if (!row.isSameChange(over)) {
+            return false;
+        }
+        proposal = Set.copyOf(nodes);
+        resignIfUnlisted();
+        return true;
+    }
+
+    private void resignIfUnlisted() {
+        if (!standing().isListed()) {
+            admitted = false;
+            lease().revoke();
+        }
+    }
+
+    /** @param sent a moment before the statement of a successful beat */
+    void beaten(Lease.Moment sent) {
+        beaten.renew(sent);
+    }
+
+    /** How long the children of a dropped node may still run. */
+    synchronized long waitMillis() {
+        return Math.max(0, waitUntilMillis - time.millis());
+    }
+
+    @Override
+    public long term() {
+        return row.term();
+    }
+
+    @Override
+    public long lowestIncarnation(long now) {
+        return rules.firstIncarnation(term());
+    }
+
+    // ---- the other nodes
+
+    @Override
+    public void learn(Announcement other, boolean isMember) {
+        Standing standing = other.standing();
+        if (standing == null) {
+            return;
+        }
+        learn(standing.row());
+        Standing before;
+        synchronized (this) {
+            before = standingOf(other.node());
+            if (!isMember
+                    || (before != null
+                            && before.id().equals(standing.id())
+                            && before.row().term() > standing.row().term())) {
+                return;
+            }
+            peers.put(other.node(), other);
+        }
+        if (before == null || (standing.asks() && !standing.equals(before))) {
+            onChange.run();
+        }
+    }
+
+    private @Nullable Standing standingOf(String member) {
+        Announcement other = peers.get(member);
+        return other == null ? null : other.standing();
+    }
+
+    @Override
+    public synchronized void noneAt(String member) {
+        peers.remove(member);
+    }
+
+    @Override
+    public synchronized void sees(Set<String> nodes, Set<String> silent, Set<String> members) {
+        super.sees(nodes, silent, members);
+        peers.keySet().retainAll(members);
+        allHeard = peers.keySet().containsAll(silent);
+        sees(members);
+    }
+
+    private void sees(Set<String> members) {
+        if (trust.losesMember(members)) {
+            onChange.run();
+        }
+    }
+
+    synchronized ListChanges.Members members() {
+        return new ListChanges.Members(
+                peers.values().stream()
+                        .map(Announcement::standing)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                allHeard);
+    }
+
+    /** The other members that run this supervisor. */
+    synchronized Set<String> nodes() {
+        return new TreeSet<>(peers.keySet());
+    }
+
+    /** The listed nodes, other than this one, that are not members of its cluster. */
+    synchronized Set<String> missing() {
+        Set<String> missing = new TreeSet<>(row.nodes());
+        missing.remove(setup.id());
+        members().peers().forEach(peer -> missing.remove(peer.id()));
+        return missing;
+    }
+
+    /** Whether the grid of this node is that of the nodes that run the children. */
+    synchronized boolean isWithActiveNode() {
+        return peers.values().stream().anyMatch(other -> other.state() != NodeState.ABSENT && isListed(other.node()));
+    }
+
+    private boolean isListed(String member) {
+        Standing standing = standingOf(member);
+        return standing != null && row.lists(standing.id());
+    }
+
+    /** The asker decides by the {@link Standing} in the answer. */
+    @Override
+    protected boolean confirms(String node, NodeState state, Set<String> members) {
+        return true;
+    }
+
+    @Override
+    public synchronized void moved() {
+        super.moved();
+        peers.clear();
+        allHeard = false;
+        trust.doubt();
+    }
+
+    // ---- the records
+
+    @Override
+    public boolean isAdmitted() {
+        return admitted;
+    }
+
+    /** Begins a comparison with the store if one is needed and possible. The result ends it. */
+    synchronized @Nullable Consumer<Set<String>> beginComparison(Set<String> members) {
+        sees(members);
+        if (trust.holds() || !standing().isListed() || !missing().isEmpty()) {
+            return null;
+        }
+        long doubts = trust.doubts();
+        return now -> compared(doubts, now);
+    }
+
+    private synchronized void compared(long doubts, Set<String> members) {
+        sees(members);
+        trust.compared(doubts);
+        if (trust.holds() && standing().isListed()) {
+            admitted = true;
+        }
+    }
+
+    @Override
+    public synchronized BooleanSupplier beginRead(Supplier<Set<String>> members) {
+        boolean trusted = trusts(members.get());
+        long doubts = trust.doubts();
+        return () -> {
+            synchronized (this) {
+                return trusted && trusts(members.get()) && trust.doubts() == doubts;
+            }
+        };
+    }
+
+    private boolean trusts(Set<String> members) {
+        sees(members);
+        return trust.holds();
+    }
+
+    // ---- takeover
+
+    @Override
+    public long promiseMillis() {
+        return holdOf(lease().length()).toMillis();
+    }
+
+    @Override
+    public synchronized List<String> witnesses(ClusterView view) {
+        return view.members().stream().filter(this::isListed).toList();
+    }
+
+    @Override
+    public long giveUp(Set<String> members) {
+        return waitMillis();
+    }
+
+    @Override
+    public synchronized boolean areEnough(long term, Map<String, NodeReply> answers) {
+        Set<String> open = new HashSet<>(row.nodes());
+        answers.forEach((member, answer) -> {
+            Standing standing = standingOf(member);
+            if (standing != null && answer.status() == NodeReply.Status.OK) {
+                open.remove(standing.id());
+            }
+        });
+        return term == row.term() && open.equals(Set.of(setup.id()));
+    }
+
+    @Override
+    public synchronized boolean isClear(Set<String> members) {
+        return super.isClear(members) && trusts(members);
+    }
+
+    // ---- operators
+
+    @Override
+    public @Nullable String shortage() {
+        NodeRole role = roles.now();
+        return role.kind() == NodeRole.Kind.ACTIVE || (!admitted && isWithActiveNode()) ? null : role.reason();
+    }
+
+    @Override
+    public void requireAccess() {
+        if (!admitted && roles.isSettled() && !isWithActiveNode()) {
+            throw new NodeUnavailableException(roles.now().reason());
+        }
+    }
+
+    /** Only a standby needs this. A listed node drops the missing ones by itself. */
+    @Override
+    public int acceptLosses() {
+        if (standing().isListed()) {
+            return 0;
+        }
+        int missing = missing().size();
+        lossesAccepted.set(true);
+        onChange.run();
+        return missing;
+    }
+
+    boolean takeAcceptedLosses() {
+        return lossesAccepted.getAndSet(false);
+    }
+
+    @Override
+    public NodeReport.Lease report() {
+        return new NodeReport.Lease(holds(), 1, row.nodes().size());
+    }
+
+    @Override
+    public Optional<NodeRole> role() {
+        return Optional.of(roles.now());
+    }
+}

@@ -1,0 +1,362 @@
+package io.github.distributedsupervisor.internal.database;
+
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.group.ListChanges;
+import io.github.distributedsupervisor.internal.group.StandbyWatch;
+import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.group.Successors;
+import io.github.distributedsupervisor.internal.support.FatalError;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Talks to the database, four times per lease and after each change. A listed node beats and proposes lists; a standby
+ * watches the row and takes it when it is abandoned. One statement runs at a time, on a thread of its own. All
+ * decisions are made on a second thread, which never blocks.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // each task handles its own failures
+final class GroupKeeper {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupKeeper.class);
+
+    final long periodMillis;
+    final RecordCheck records;
+    private final NodeContext context;
+    private final LeasePolicy.Parts parts;
+    private final GroupGuard guard;
+    private final GroupStore store;
+    private final Successors successors;
+    private final ListChanges changes;
+    private final StandbyWatch watch = new StandbyWatch();
+    private final ScheduledExecutorService thread;
+    private final Executor database;
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final CompletableFuture<Boolean> unlisted = new CompletableFuture<>();
+
+    private Announced announced = new Announced(Group.NONE.term(), false, false);
+    private boolean busy;
+    private boolean again;
+    /** Whether a statement that would list this standby may still be executed. */
+    private boolean taking;
+
+    private volatile boolean started;
+    private volatile boolean closes;
+    private volatile boolean closed;
+
+    private record Announced(long term, boolean listed, boolean admitted) {}
+
+    /** What a standby finds. */
+    private record Reading(Group row, boolean oneIsDead, boolean hasChildren) {}
+
+    GroupKeeper(LeasePolicy.Parts parts, GroupGuard guard) {
+        this.parts = parts;
+        this.context = parts.context();
+        this.guard = guard;
+        this.store = guard.setup.store();
+        this.successors = guard.setup.successors();
+        this.changes = guard.changes;
+        this.periodMillis = Math.max(1, guard.lease().length().toMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
+        this.thread = context.threads().ownThread("group");
+        this.database = context.threads().ownThread("database");
+        this.records = new RecordCheck(context, guard, () -> {
+            wake();
+            parts.wake().run();
+        });
+    }
+
+    void start(boolean takesChildren) {
+        database.execute(() -> {
+            successors.begin(guard.setup.id());
+            guard.wants(true, takesChildren);
+            started = true;
+            thread.scheduleWithFixedDelay(this::turn, 0, periodMillis, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    /** Starts a turn soon. Any thread. */
+    void wake() {
+        if (started && !woken.getAndSet(true)) {
+            thread.execute(() -> {
+                woken.set(false);
+                turn();
+            });
+        }
+    }
+
+    /** Any thread. */
+    void moved() {
+        thread.execute(changes::moved);
+        wake();
+    }
+
+    /** Completes when the list does not name this node; at once if it stays. Any thread. */
+    CompletableFuture<Boolean> retire(boolean forGood) {
+        guard.wants(false, false);
+        closes = forGood;
+        wake();
+        return forGood && started && parts.childless().getAsBoolean()
+                ? unlisted
+                : CompletableFuture.completedFuture(false);
+    }
+
+    boolean hasResigned() {
+        Standing self = guard.standing();
+        return !self.takesChildren() && !self.isListed() && parts.childless().getAsBoolean();
+    }
+
+    /** Any thread. */
+    void close() {
+        closed = true;
+        database.execute(() -> {
+            successors.end(!unlisted.isDone());
+            store.close();
+        });
+    }
+
+    /** Throws nothing, because the turns would not be repeated after that. */
+    private void turn() {
+        try {
+            if (closed) {
+                return;
+            }
+            if (guard.memberRuns()) {
+                context.directory().askNewMembers();
+                context.directory().electorate();
+                announce();
+                records.check(!parts.keeper().isSuspended());
+            }
+            guard.roles.report();
+            again = busy;
+            if (!busy) {
+                step();
+            }
+        } catch (Throwable e) {
+            FatalError.survived(LOG, "keeping the list of active nodes", e);
+        }
+    }
+
+    private void announce() {
+        Standing self = guard.standing();
+        Announced before = announced;
+        announced = new Announced(self.row().term(), self.isListed(), guard.isAdmitted());
+        if (announced.listed() != before.listed()) {
+            context.registry().dropUnsaved(); // a standby saves nothing, also not later
+        }
+        if (announced.admitted() != before.admitted()) {
+            context.directory().announceAnew();
+        } else if (!announced.equals(before) || self.asks()) {
+            context.directory().exchange();
+        }
+        if (!announced.equals(before)) {
+            parts.wake().run();
+        }
+    }
+
+    private void step() {
+        Lease.Moment sent = guard.lease().now(); // first, so that a later loss of the place in the list counts
+        Standing self = guard.standing();
+        Set<String> pending = self.proposal();
+        if (!self.row().lists(self.id())) {
+            watch(self);
+        } else if (pending != null && !self.isListed()) {
+            propose(self, pending);
+        } else if (!guard.memberRuns()) {
+            resignWithoutMember(self);
+        } else {
+            watch.interrupt();
+            taking = false;
+            call(() -> store.beat(self.row()), beat -> afterBeat(self, beat, sent));
+        }
+    }
+
+    /** Runs a statement, and continues on the thread of the keeper unless it has failed. */
+    private <T> void call(Supplier<T> statement, Consumer<T> then) {
+        busy = true;
+        CompletableFuture.supplyAsync(statement, database)
+                .whenCompleteAsync((result, failure) -> answered(result, failure, then), thread);
+    }
+
+    private <T> void answered(@Nullable T result, @Nullable Throwable failure, Consumer<T> then) {
+        busy = false;
+        try {
+            guard.roles.databaseAnswered(failure);
+            if (result == null) {
+                watch.interrupt();
+            } else if (!closed) {
+                then.accept(result);
+            }
+            if (again && !busy && result != null) {
+                wake();
+            }
+        } catch (Throwable e) {
+            FatalError.survived(LOG, "keeping the list of active nodes", e);
+        }
+    }
+
+    // ---- a listed node
+
+    private void afterBeat(Standing before, boolean beat, Lease.Moment sent) {
+        if (!beat) {
+            read(before);
+            return;
+        }
+        guard.beaten(sent);
+        parts.keeper().extend(sent);
+        Standing self = guard.standing();
+        if (!self.row().isSameChange(before.row()) || parts.keeper().isSuspended()) {
+            return;
+        }
+        Set<String> nodes = self.proposal() != null
+                ? self.proposal() // a timeout is not a failure, so no other list may be proposed in this term
+                : changes.proposal(
+                        self,
+                        guard.members(),
+                        mayLeave(self),
+                        closes,
+                        context.time().millis());
+        if (nodes != null) {
+            propose(self, nodes);
+        }
+    }
+
+    private boolean mayLeave(Standing self) {
+        return !self.takesChildren()
+                && parts.childless().getAsBoolean()
+                && (closes || context.registry().storeReport().unsaved() == 0);
+    }
+
+    /** The Hazelcast member has ended. Lets a standby take over as soon as the children have stopped. */
+    private void resignWithoutMember(Standing self) {
+        if (parts.childless().getAsBoolean() && self.proposal() == null) {
+            Set<String> others = new TreeSet<>(self.row().nodes());
+            others.remove(self.id());
+            propose(self, others);
+        }
+    }
+
+    private void propose(Standing self, Set<String> nodes) {
+        if (guard.propose(self.row(), nodes)) {
+            Group next = next(self.row(), nodes, self, guard.waitMillis() > 0);
+            call(() -> store.replace(self.row(), next), replaced -> {
+                if (replaced) {
+                    guard.learn(next);
+                } else {
+                    read(self);
+                }
+            });
+        }
+    }
+
+    private Group next(Group old, Set<String> nodes, Standing self, boolean waiting) {
+        return guard.rules.next(
+                old,
+                nodes,
+                self,
+                guard.members().peers(),
+                waiting,
+                context.time().epochMillis());
+    }
+
+    /** Finds out why a statement has changed nothing. */
+    private void read(Standing self) {
+        call(store::read, row -> {
+            if (row.term() > self.row().term()) {
+                guard.learn(row);
+            } else if (!row.isSameChange(self.row())
+                    && guard.term() == self.row().term()) {
+                writeAgain(self, row);
+            }
+        });
+    }
+
+    private void writeAgain(Standing self, Group outdated) {
+        LOG.error(
+                "the database has lost or changed the list of active nodes of term {}; this node writes it again. If"
+                        + " the database has failed over, use synchronous replication: children can run twice otherwise",
+                self.row().term());
+        Set<String> nodes =
+                Objects.requireNonNullElse(self.proposal(), self.row().nodes());
+        Group next = next(self.row(), nodes, self, true);
+        write(next, () -> outdated.equals(Group.NONE) ? store.insert(next) : store.replace(outdated, next));
+    }
+
+    private void write(Group next, Supplier<Boolean> statement) {
+        call(statement, written -> {
+            if (written) {
+                guard.learn(next);
+            }
+        });
+    }
+
+    // ---- a standby
+
+    private void watch(Standing self) {
+        if (closes && !taking) {
+            unlisted.complete(true);
+        } else {
+            call(this::find, reading -> watched(self.row(), reading));
+        }
+    }
+
+    private Reading find() {
+        Group row = store.read();
+        return new Reading(
+                row, row.nodes().stream().anyMatch(successors::isDead), row.equals(Group.NONE) && store.hasChildren());
+    }
+
+    /** @param known the row that this node knew before the read. The database may have lost it */
+    private void watched(Group known, Reading reading) {
+        Group row = reading.row();
+        taking = false;
+        guard.learn(row);
+        if (guard.takeAcceptedLosses()) {
+            watch.acceptLosses();
+        }
+        long still = watch.see(row, context.time().millis());
+        Standing self = guard.standing();
+        boolean lost = row.term() < known.term();
+        Group newest = lost ? known : row;
+        if (!self.row().isSameChange(newest) || newest.lists(self.id())) {
+            return;
+        }
+        boolean accepted = watch.areLossesAccepted(row);
+        // nodes of another mode, or of a row that was deleted, may run the stored children
+        boolean unknown = newest.equals(Group.NONE) && reading.hasChildren();
+        long needed = unknown && !accepted
+                ? Group.FOREVER
+                : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
+        guard.roles.watches(still, needed, unknown);
+        if (still >= needed && mayTake(self)) {
+            Set<String> nodes =
+                    new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
+            nodes.add(self.id());
+            Group next = next(newest, nodes, self, lost || unknown || guard.waitMillis() > 0);
+            taking = true;
+            write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
+        }
+    }
+
+    private boolean mayTake(Standing self) {
+        return self.asks()
+                && self.takesChildren()
+                && guard.memberRuns()
+                && !parts.keeper().isSuspended()
+                && !records.isTooOld();
+    }
+}
