@@ -36,6 +36,10 @@ public final class MemoryStore implements ChildStore {
     /** {@code save} fails for this name. */
     volatile @Nullable String refused;
 
+    public Collection<StoredChild> all() {
+        return children.values();
+    }
+
     @Override
     public Set<String> names() {
         enter();

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
@@ -20,7 +19,7 @@ class LostNodesTest {
 
     private final QuorumGuardTest.Clocks clocks = new QuorumGuardTest.Clocks();
     private final LostNodes lost = new LostNodes(
-            clocks, new QuorumGuard(Quorum.parse("1"), Duration.ofSeconds(3), new ClusterTime(clocks), () -> true));
+            clocks, new NoQuorum(new ClusterTime(clocks), new Lease(Duration.ofSeconds(3), clocks, () -> true)));
 
     private ClusterView see(Map<String, NodeState> states) {
         ClusterView view = new ClusterView(

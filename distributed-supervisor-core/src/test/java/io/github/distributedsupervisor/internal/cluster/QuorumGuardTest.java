@@ -17,7 +17,8 @@ class QuorumGuardTest {
     private static final Duration LEASE = Duration.ofSeconds(3);
 
     private final Clocks clocks = new Clocks();
-    private final QuorumGuard guard = new QuorumGuard(Quorum.majority(), LEASE, new ClusterTime(clocks), () -> true);
+    private final QuorumGuard guard =
+            new QuorumGuard(Quorum.majority(), new ClusterTime(clocks), new Lease(LEASE, clocks, () -> true));
 
     static final class Clocks implements Time {
         private long nanos = -5_000_000_000L;
@@ -54,13 +55,13 @@ class QuorumGuardTest {
     void memberThatCameAndWentIsRemembered() {
         Set<String> earlier = Set.of("a", "b");
         long since = clocks.millis();
-        guard.cleared(earlier);
+        guard.cleared(0, earlier);
         guard.isClear(Set.of("a", "b", "new"));
         assertThat(guard.hasLostNewMember(since, earlier, Set.of("a", "new"))).isFalse();
         assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
 
         clocks.pass(1_000);
-        guard.cleared(earlier);
+        guard.cleared(0, earlier);
 
         assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
         assertThat(guard.hasLostNewMember(clocks.millis(), earlier, earlier)).isFalse();
@@ -253,7 +254,7 @@ class QuorumGuardTest {
 
     @Test
     void clearanceRequiresEveryNodeSeenSoFar() {
-        guard.cleared(Set.of("a", "b"));
+        guard.cleared(0, Set.of("a", "b"));
         assertThat(guard.clearance(Set.of("a", "b"))).containsExactlyInAnyOrder("a", "b");
 
         see("a", "b", "c");
@@ -319,7 +320,8 @@ class QuorumGuardTest {
     void acceptedLossesEndTheDoubtOfAllNodes() {
         loseMajority();
         see("a", "d");
-        QuorumGuard another = new QuorumGuard(Quorum.majority(), LEASE, new ClusterTime(clocks), () -> true);
+        QuorumGuard another =
+                new QuorumGuard(Quorum.majority(), new ClusterTime(clocks), new Lease(LEASE, clocks, () -> true));
         another.learn(guard.electorate(), true);
         another.sees(Set.of("a", "d"), Set.of(), Set.of("a", "d"));
         another.acceptLosses();

@@ -18,7 +18,7 @@ public final class WeakGuard extends QuorumGuard {
 
     public WeakGuard(
             Quorum quorum, Duration length, ClusterTime time, BooleanSupplier memberRuns, Predicate<Mitigation> uses) {
-        super(quorum, length, time, new WeakLease(length, time, memberRuns, uses));
+        super(quorum, time, new WeakLease(length, time, memberRuns, uses));
         this.uses = uses;
     }
 
@@ -39,10 +39,6 @@ public final class WeakGuard extends QuorumGuard {
         public synchronized void renew(Moment asked) {
             super.renew(uses.test(Mitigation.FROM_SENDING) ? asked : now());
         }
-    }
-
-    public boolean leaseIsOver() {
-        return lease().isOver();
     }
 
     public int counted() {

@@ -74,7 +74,7 @@ class LeaseRequestTest {
 
         second.directory().become(NodeState.READY);
         second.hazelcast().membersChanged(Set.of(second.id()), 3);
-        second.parts().keeper.start();
+        second.parts().keeper.start(true);
         simulation.runUntil(simulation.now() + 1_000);
 
         assertThat(second.guard().needed()).isEqualTo(2);

@@ -2,49 +2,77 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that keep the promises of the library. A test switches off one at a time and looks for a failure. */
 public enum Mitigation {
-    LEASE_CHECK("the lease is checked before each message and start"),
-    STOP_WHEN_LOST("children stop when their node has no lease and gets none"),
-    FROM_SENDING("a lease counts from when it was asked for, not from the answer"),
-    WALL_CLOCK("a lease also ends when the wall clock says so"),
-    MAJORITY("a lease needs more than half of the nodes"),
-    ELECTORATE("a node that joins is counted at once"),
-    MEMBERS_ONLY("the lease of a node that is no member is not confirmed"),
-    TAKEOVER_HOLD("children of a lost node start elsewhere only when its lease has ended"),
-    LONGEST_LEASE("the others wait for the longest lease that a node has"),
-    PROMISE("a node that has agreed to a takeover no longer confirms the lease of the lost node"),
-    CLEARANCE("a node that has lost sight of another creates and claims nothing before a quorum agrees"),
+    LEASE_CHECK(93, "the lease is checked before each message and start"),
+    STOP_WHEN_LOST(13, "children stop when their node has no lease and gets none"),
+    FROM_SENDING(-495947, "a lease counts from when it was asked for, not from the answer"),
+    WALL_CLOCK(53, "a lease also ends when the wall clock says so"),
+    MAJORITY(2, "a lease needs more than half of the nodes"),
+    ELECTORATE(38, "a node that joins is counted at once"),
+    MEMBERS_ONLY(41464, "the lease of a node that is no member is not confirmed"),
+    TAKEOVER_HOLD(1, "children of a lost node start elsewhere only when its lease has ended"),
+    LONGEST_LEASE(38, "the others wait for the longest lease that a node has"),
+    PROMISE(-456277, "a node that has agreed to a takeover no longer confirms the lease of the lost node"),
+    CLEARANCE(10, "a node that has lost sight of another creates and claims nothing before a quorum agrees"),
     COLLECT_QUORUM(
+            16752,
             "children of a lost node start elsewhere only when a quorum of nodes has said that it does not run them"),
-    NO_LEASE_IN_A_MERGE("a node has no lease while it is merged"),
-    STOP_AT_MERGING("in a merge, the side that joins the other one stops its children first"),
-    MERGED_INCARNATION("after a merge, the incarnation is greater than on both sides"),
-    MERGED_TOMBSTONES("what one side has removed stays removed"),
-    MERGED_NEWEST("a merge keeps what the side with the quorum has written"),
-    LAST_QUORUM("a node confirms no leases while so many nodes are missing that they could be a quorum without it"),
-    MERGED_START("when both sides of a split start a child and one start fails, the child of the other side stays"),
-    COMPARE_AND_SET("a record changes only if it still has the revision that the writer has read"),
-    SAME_INCARNATION("a child is claimed only if its record still has the incarnation that was found to have ended"),
-    HOST_ALIVE("a child is claimed only when its host is not a member any more"),
-    STILL_TOGETHER("a claim decided before a split is not written after it"),
-    ONCE_ON_A_NODE("an instance that has left a node does not start there again"),
-    REMOVE_WHEN_GONE("a record is not removed while its instance still exists on this node"),
-    LAPSE("children that wait for a new lease continue when it comes"),
-    BEFORE_IT_CAME("a new node also waits for leases that were confirmed before it joined"),
-    REFUSES_NEW("a node that leaves refuses a child whose start was still being saved"),
-    MEMBER_RUNS("the lease ends with the Hazelcast member"),
-    CONFIRMATION("a change counts only when a quorum has confirmed the lease after it"),
-    CHECKPOINT_BACKUPS("a checkpoint counts only when the backups have it"),
-    CLUSTER_TIME("records use the time of the cluster, not that of the machine"),
-    AWAITS_THREAD("a child that ignores its interruption starts elsewhere only when its thread has ended"),
-    FOREIGN_MEMBERS("a member without a supervisor is not counted"),
-    TAKEN_NAMES("the name of a running child stays taken when its record is missing");
+    NO_LEASE_IN_A_MERGE(537, "a node has no lease while it is merged"),
+    STOP_AT_MERGING(514, "in a merge, the side that joins the other one stops its children first"),
+    MERGED_INCARNATION(629, "after a merge, the incarnation is greater than on both sides"),
+    MERGED_TOMBSTONES(38, "what one side has removed stays removed"),
+    MERGED_NEWEST(629, "a merge keeps what the side with the quorum has written"),
+    LAST_QUORUM(38, "a node confirms no leases while so many nodes are missing that they could be a quorum without it"),
+    MERGED_START(
+            null, "when both sides of a split start a child and one start fails, the child of the other side stays"),
+    COMPARE_AND_SET(530, "a record changes only if it still has the revision that the writer has read"),
+    SAME_INCARNATION(
+            881, "a child is claimed only if its record still has the incarnation that was found to have ended"),
+    HOST_ALIVE(881, "a child is claimed only when its host is not a member any more"),
+    STILL_TOGETHER(124164, "a claim decided before a split is not written after it"),
+    ONCE_ON_A_NODE(143908, "an instance that has left a node does not start there again"),
+    REMOVE_WHEN_GONE(null, "a record is not removed while its instance still exists on this node"),
+    LAPSE(9644, "children that wait for a new lease continue when it comes"),
+    BEFORE_IT_CAME(32533, "a new node also waits for leases that were confirmed before it joined"),
+    REFUSES_NEW(455, "a node that leaves refuses a child whose start was still being saved"),
+    MEMBER_RUNS(31, "the lease ends with the Hazelcast member"),
+    CONFIRMATION(99, "a change counts only when a quorum has confirmed the lease after it"),
+    CHECKPOINT_BACKUPS(1390, "a checkpoint counts only when the backups have it"),
+    CLUSTER_TIME(15, "records use the time of the cluster, not that of the machine"),
+    AWAITS_THREAD(10, "a child that ignores its interruption starts elsewhere only when its thread has ended"),
+    FOREIGN_MEMBERS(207, "a member without a supervisor is not counted"),
+    TAKEN_NAMES(608, "the name of a running child stays taken when its record is missing"),
+    BEAT_IN_TERM(Mode.DATABASE, 0, "a beat counts only in the term and with the list that the node knows"),
+    ONE_CHANGE(Mode.DATABASE, 0, "of two changes of the same list, only one is written"),
+    ALL_AGREE(Mode.DATABASE, 0, "without the database, a lease needs all listed nodes, not a majority"),
+    NO_WHILE_DROPPING(Mode.DATABASE, 0, "a node says no to the nodes that its proposal leaves out"),
+    NEWCOMERS_NAMED(Mode.DATABASE, 0, "the nodes that a proposal adds must say yes too"),
+    TOLERANCE_ENDS(Mode.DATABASE, 0, "the nodes stop when none has beaten within the tolerance"),
+    WAIT_AFTER_DROP(Mode.DATABASE, 0, "after a node was dropped, nothing starts until its lease has ended"),
+    WAIT_PASSED_ON(Mode.DATABASE, 0, "a change passes on the wait of its author"),
+    STANDBY_WAITS(Mode.DATABASE, 0, "a standby waits for the whole tolerance"),
+    SUCCESSOR_OF_DEAD(Mode.DATABASE, 0, "a successor waits less only if a listed node has ended"),
+    INCARNATION_OF_TERM(Mode.DATABASE, 0, "the incarnations of a term are above those of all earlier terms"),
+    FENCED_SAVES(Mode.DATABASE, 0, "the store refuses the saves of a node that is not listed"),
+    COMPARISON(Mode.DATABASE, 0, "after a loss, a takeover or a merge, the records are compared with the store"),
+    AGREED_CHECKPOINT(Mode.DATABASE, 0, "a checkpoint counts only when all listed nodes have agreed after it");
+
+    final Mode mode;
+    /** A seed that fails without this rule; null when none is known. {@code .ci/seeds} searches new ones. */
+    final @Nullable Integer seed;
 
     private final String meaning;
 
-    Mitigation(String meaning) {
+    Mitigation(@Nullable Integer seed, String meaning) {
+        this(Mode.MAJORITY, seed, meaning);
+    }
+
+    Mitigation(Mode mode, @Nullable Integer seed, String meaning) {
+        this.mode = mode;
+        this.seed = seed;
         this.meaning = meaning;
     }
 

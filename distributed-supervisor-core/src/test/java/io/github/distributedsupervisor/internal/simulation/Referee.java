@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the promises of the library. For example, no older instance of a child may write after a newer one. */
@@ -29,6 +31,10 @@ final class Referee {
     private final Map<String, SimulatedProcess> lastWriter = new HashMap<>();
     private final Map<UUID, Long> states = new HashMap<>();
     private final Map<UUID, Long> checkpoints = new HashMap<>();
+    private final Map<UUID, Long> storedCheckpoints = new HashMap<>();
+    /** The children whose termination the database has. */
+    private final Set<String> storedEnds = new TreeSet<>();
+
     private final Map<UUID, Run> runs = new HashMap<>();
     /** The last instance of a job that ended by itself. */
     private SimulatedProcess finished;
@@ -70,6 +76,14 @@ final class Referee {
         checkAlone(process, others);
         others.add(process);
         check(!process.node().drained(), () -> "begins on a node that was drained: " + process);
+        if (hasTwoSides()) {
+            return;
+        }
+        long stored = storedCheckpoints.getOrDefault(process.madeBy(), 0L);
+        check(
+                process.handled() >= stored,
+                () -> "a stored checkpoint was lost: " + process + " begins with " + process.handled() + " after "
+                        + stored);
         long confirmed = checkpoints.getOrDefault(process.madeBy(), 0L);
         check(
                 process.handled() >= confirmed || copiesLost.contains(Simulation.partitionOf(process.name())),
@@ -92,19 +106,36 @@ final class Referee {
                 () -> "the state went back: " + process + " begins with " + process.handled() + " after " + state);
     }
 
-    void confirmed(SimulatedProcess process, long state) {
-        simulation.trace(process, "has a checkpoint:", state);
+    /** Whether both sides of a split may have run the children. Then only the checks at the end apply. */
+    private boolean hasTwoSides() {
+        return split && simulation.mode == Mode.NO_QUORUM;
+    }
+
+    /** A standby gets only what the store has. */
+    void standbyTakesOver() {
+        IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
+    }
+
+    void confirmed(SimulatedProcess process, long state, Checkpoint where) {
+        simulation.trace(process, "has a checkpoint:", state, where);
+        if (simulation.mode == Mode.DATABASE && where == Checkpoint.STORED) {
+            storedCheckpoints.merge(process.madeBy(), state, Math::max);
+        }
         checkpoints.merge(process.madeBy(), state, Math::max);
     }
 
     /** Called when a child is stopped for good. A very late copy of its start request may create it again. */
     void stopsForGood(SimulatedProcess process) {
         checkpoints.remove(process.madeBy());
+        storedCheckpoints.remove(process.madeBy());
     }
 
     void handles(SimulatedProcess process) {
         check(!process.node().over(), () -> "runs without its Hazelcast member: " + process);
         checkAlone(process, alive.get(process.name()));
+        if (hasTwoSides()) {
+            return;
+        }
         long highest = written.getOrDefault(process.name(), 0L);
         SimulatedProcess before = lastWriter.put(process.name(), process);
         written.put(process.name(), process.incarnation());
@@ -124,7 +155,7 @@ final class Referee {
         boolean whole = simulation.network.isWhole() && simulation.grid.quiet();
         long known = last == null || whole ? scheduledFor : last.known();
         runs.put(process.madeBy(), new Run(process, scheduledFor, firedAt, known));
-        if (last == null || !partitionsLost.isEmpty()) {
+        if (last == null || !partitionsLost.isEmpty() || hasTwoSides()) {
             return;
         }
         long later = scheduledFor - last.scheduledFor();
@@ -141,7 +172,9 @@ final class Referee {
 
     private void checkAlone(SimulatedProcess process, List<SimulatedProcess> others) {
         for (SimulatedProcess other : others) {
-            check(other == process || !other.mayAct(), () -> "two instances run: " + other + " and " + process);
+            check(
+                    other == process || !other.mayAct() || hasTwoSides(),
+                    () -> "two instances run: " + other + " and " + process);
         }
     }
 
@@ -194,6 +227,7 @@ final class Referee {
         ending.remove(name);
         mustRun.remove(name);
         mustNotRun.remove(name);
+        storedEnds.remove(name);
     }
 
     /** Called when a client was told that the child exists. */
@@ -210,6 +244,9 @@ final class Referee {
 
     void terminated(String name) {
         mustNotRun.add(name);
+        if (simulation.database != null && simulation.database.hasTombstone(name)) {
+            storedEnds.add(name);
+        }
     }
 
     /** Called when a cluster has no copy of a partition, or only an outdated one. */
@@ -265,7 +302,8 @@ final class Referee {
 
     private @Nullable String problemOfLive(ChildRecord record, List<SimulatedProcess> running, String home) {
         String name = record.name();
-        if (mustNotRun.contains(name) && !partitionsLost.contains(Simulation.partitionOf(name))) {
+        if (storedEnds.contains(name)
+                || (mustNotRun.contains(name) && !partitionsLost.contains(Simulation.partitionOf(name)))) {
             return "was terminated, but lives";
         }
         if (record.phase() == Phase.PASSIVE) {

@@ -201,7 +201,7 @@ final class SimulatedCluster {
                             simulation.uses(Mitigation.MERGED_INCARNATION),
                             simulation.uses(Mitigation.MERGED_TOMBSTONES),
                             simulation.uses(Mitigation.MERGED_START),
-                            simulation.uses(Mitigation.MERGED_NEWEST));
+                            simulation.uses(Mitigation.MERGED_NEWEST) && simulation.mode != Mode.NO_QUORUM);
             RegistryMap.changed(owner.hazelcast().instance(), record.name());
             simulation.trace("MERGED", record, "gives", merged);
             backUp(record.name(), owner);
@@ -272,7 +272,8 @@ final class SimulatedCluster {
                 if (lost) {
                     promoted = data.get(simulation.random.nextInt(data.size()));
                     promoted.store().clear(partitionIs(partition));
-                    if (data.size() > 1 || owners[partition].over()) { // a single node that is cut off runs no children
+                    // with a majority, a single node that is cut off runs no children
+                    if (data.size() > 1 || owners[partition].over() || simulation.mode != Mode.MAJORITY) {
                         simulation.referee.hasLost(partition);
                     }
                 }

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class SimulatedFaults {
         }
     }
 
-    private void repeat(int times, long from, long until, Runnable fault) {
+    void repeat(int times, long from, long until, Runnable fault) {
         for (int i = 0; i < times; i++) {
             simulation.after(simulation.between(from, until), () -> {
                 if (!simulation.calm()) {
@@ -138,7 +138,7 @@ final class SimulatedFaults {
 
     private void splitAndReplace() {
         List<SimulatedNode> all = new ArrayList<>(simulation.nodes());
-        if (all.stream().anyMatch(SimulatedNode::leaseIsOver)) {
+        if (all.stream().anyMatch(SimulatedNode::leaseIsOver) || simulation.staysTogether) {
             return; // a node that has never had a lease is like a new one
         }
         Collections.shuffle(all, simulation.random);
@@ -157,22 +157,33 @@ final class SimulatedFaults {
         simulation.referee.check(++killed <= most, () -> "a child has killed " + killed + " nodes");
         simulation.end(node, simulation.between(20, 900));
         simulation.after(
-                QuorumGuard.holdOf(Simulation.LONGEST_LEASE).toMillis(),
+                Authority.holdOf(Simulation.LONGEST_LEASE).toMillis(),
                 () -> simulation.grid.join(simulation.newNode()));
     }
 
-    /** Ends all faults. If too few nodes are left that a quorum has confirmed, a majority of new nodes joins. */
+    /** Ends all faults. */
     void end() {
         heal();
         if (simulation.store != null) {
             repairStore();
         }
+        simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
+        if (simulation.mode == Mode.MAJORITY) {
+            restoreMajority();
+        } else if (simulation.mode == Mode.DATABASE) {
+            simulation.databaseFaults.end();
+        } else if (ready().stream().allMatch(SimulatedNode::leaving)) {
+            simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
+        }
+        simulation.grid.checkAfter(0);
+        simulation.grid.mergeAfter(500);
+    }
+
+    /** If too few nodes are left that a quorum has confirmed, a majority of new nodes joins. */
+    private void restoreMajority() {
         int needed = 1;
         int counted = 1;
         for (SimulatedNode node : simulation.nodes()) {
-            if (node.paused()) {
-                node.resume(false);
-            }
             if (node.running()) {
                 needed = Math.max(needed, node.guard().needed());
                 counted = Math.max(counted, node.guard().counted());
@@ -187,8 +198,6 @@ final class SimulatedFaults {
                 simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
             }
         }
-        simulation.grid.checkAfter(0);
-        simulation.grid.mergeAfter(500);
     }
 
     /**
@@ -202,7 +211,7 @@ final class SimulatedFaults {
             awake.remove(wanted);
             awake.add(0, wanted);
         }
-        if (awake.size() < 2) {
+        if (awake.size() < (simulation.mode == Mode.DATABASE ? 1 : 2)) {
             return null;
         }
         SimulatedNode chosen = awake.get(0);
@@ -223,16 +232,22 @@ final class SimulatedFaults {
             }
             case 2, 3 -> crash(chosen);
             case 4, 5 -> pause(chosen, simulation.between(100, 9_000), simulation.chance(50));
-            case 6, 7, 8 -> cut("IN TWO", awake.subList(0, 1 + simulation.random.nextInt(awake.size() - 1)), awake, 2);
+            case 6, 7, 8 ->
+                cut("IN TWO", awake.subList(0, 1 + simulation.random.nextInt(Math.max(1, awake.size() - 1))), awake, 2);
             case 9 -> cut("IN ONE DIRECTION", awake.subList(0, 1), awake, simulation.random.nextInt(2));
-            case 10 -> cut("BETWEEN TWO", awake.subList(0, 1), awake.subList(1, 2), simulation.random.nextInt(3));
+            case 10 ->
+                cut(
+                        "BETWEEN TWO",
+                        awake.subList(0, 1),
+                        awake.subList(1, Math.min(2, awake.size())),
+                        simulation.random.nextInt(3));
             default -> chosen.setClock(simulation.skew());
         }
         return chosen;
     }
 
     /** Ends a process. Sometimes only its Hazelcast member ends at first, as after an {@code OutOfMemoryError}. */
-    private void crash(SimulatedNode node) {
+    void crash(SimulatedNode node) {
         boolean onlyMember = simulation.chance(20);
         simulation.trace(node, onlyMember ? "LOSES ITS MEMBER" : "CRASHES");
         simulation.endMember(node, simulation.between(100, 4_000));
@@ -249,6 +264,9 @@ final class SimulatedFaults {
      * @param another the node that is about to join; null when it does not exist yet
      */
     private boolean mayJoin(@Nullable SimulatedNode another) {
+        if (simulation.mode != Mode.MAJORITY) {
+            return simulation.nodes().stream().filter(SimulatedNode::running).count() < MOST_NODES;
+        }
         int alive = 0;
         int counted = Integer.MAX_VALUE; // some nodes may not know yet that another one has left
         boolean forgotten = true; // whether all leases that lost nodes have confirmed are over
@@ -257,7 +275,7 @@ final class SimulatedFaults {
         for (SimulatedNode node : simulation.nodes()) {
             if (node.over()) {
                 forgotten &= simulation.now() - node.endedAt()
-                        > QuorumGuard.holdOf(Simulation.LONGEST_LEASE).toMillis();
+                        > Authority.holdOf(Simulation.LONGEST_LEASE).toMillis();
             } else if (node != another) {
                 alive++;
                 whole &= !node.paused();
@@ -269,7 +287,7 @@ final class SimulatedFaults {
     }
 
     private void pause(SimulatedNode node, long millis, boolean clockStands) {
-        if (!node.awake()) {
+        if (!node.awake() || simulation.staysTogether) {
             return;
         }
         simulation.trace(node, "STANDS STILL");
@@ -285,7 +303,7 @@ final class SimulatedFaults {
     }
 
     private void cut(String how, List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
-        if (others.stream().anyMatch(this::isUnknownAndAlone)) {
+        if (others.stream().anyMatch(this::isUnknownAndAlone) || simulation.staysTogether) {
             return;
         }
         simulation.trace("THE NETWORK IS CUT", how, some);
@@ -303,7 +321,7 @@ final class SimulatedFaults {
     }
 
     /** @param direction which messages are lost: 0 for those of the first group, 1 for those to it, 2 for both */
-    private void separate(List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
+    void separate(List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
         for (SimulatedNode one : some) {
             for (SimulatedNode other : others) {
                 if (!some.contains(other) && direction != 1) {

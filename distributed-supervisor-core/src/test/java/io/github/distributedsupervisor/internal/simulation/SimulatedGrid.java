@@ -119,6 +119,9 @@ final class SimulatedGrid {
             }
         }
         if (cluster == null) {
+            if (simulation.mode != Mode.MAJORITY && simulation.elapsed() > 0) {
+                simulation.referee.split();
+            }
             cluster = new SimulatedCluster(simulation, List.of());
             clusters.add(cluster);
         }

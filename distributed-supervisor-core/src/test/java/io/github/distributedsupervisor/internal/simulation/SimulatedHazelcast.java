@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SimulatedHazelcast {
 
     private static final Config CONFIG = new Config();
-    private static final Address ADDRESS = Address.createUnresolvedAddress("localhost", 5701);
+    private static final int FIRST_PORT = 5700;
 
     private final SimulatedNode node;
     private final Simulation simulation;
@@ -110,10 +110,15 @@ final class SimulatedHazelcast {
         return local;
     }
 
+    /** The address of a process, which is the same for all its member ids. */
+    static Address addressOf(String id) {
+        return Address.createUnresolvedAddress("localhost", FIRST_PORT + Integer.parseInt(id.substring(0, 8), 16));
+    }
+
     private Member member(String id) {
         return known.computeIfAbsent(
                 id,
-                unknown -> new MemberImpl.Builder(ADDRESS)
+                unknown -> new MemberImpl.Builder(addressOf(id))
                         .uuid(UUID.fromString(id))
                         .localMember(id.equals(node.id()))
                         .version(MemberVersion.UNKNOWN)

@@ -36,6 +36,10 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
             case "values" -> values((Predicate<String, Object>) arguments[0]);
             case "keySet" -> names((Predicate<String, Object>) arguments[0]);
             case "getAll" -> all((Set<String>) arguments[0]);
+            case "clear" -> {
+                simulation.grid.clusterOf(node).clearMap();
+                yield null;
+            }
             default -> throw new UnsupportedOperationException(method);
         };
     }

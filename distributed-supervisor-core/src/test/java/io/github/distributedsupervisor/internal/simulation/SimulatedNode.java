@@ -5,15 +5,19 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.internal.NodeParts;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
 import io.github.distributedsupervisor.internal.cluster.WeakGuard;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
+import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -21,6 +25,7 @@ import io.github.distributedsupervisor.internal.records.RegistryModel;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,12 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
 final class SimulatedNode {
 
     private static final long LEASE_MILLIS =
-            QuorumGuard.holdOf(Simulation.LONGEST_LEASE).toMillis();
+            Authority.holdOf(Simulation.LONGEST_LEASE).toMillis();
     private static final Duration DRAIN = Duration.ofSeconds(20);
     private static final EventDispatcher NOBODY_LISTENS = new EventDispatcher(List.of(), Thread::new);
     private static final ChildTypes TYPES = new ChildTypes(
@@ -46,7 +52,7 @@ final class SimulatedNode {
             SizeLimits.NONE,
             SimulatedClients.OFTEN);
 
-    private static Settings settings(Duration lease, boolean asIfLarge) {
+    private static Settings settings(Mode mode, Duration lease, boolean asIfLarge) {
         return new Settings(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
@@ -67,7 +73,7 @@ final class SimulatedNode {
                 RestartBackOff.DEFAULT,
                 Set.of(),
                 PlacementStrategy.partitionOwner(),
-                Quorum.majority(),
+                mode == Mode.NO_QUORUM ? Quorum.off() : Quorum.majority(),
                 lease,
                 0,
                 asIfLarge ? 1 : 1_024,
@@ -87,7 +93,8 @@ final class SimulatedNode {
     private final SimulatedTransport transport;
     private final SimulatedThreads threads;
     private final SimulatedStore storeCalls;
-    private final WeakGuard guard;
+    private final Authority guard;
+    private final SimulatedDatabase.@Nullable Client database;
     private final Registry registry;
     private final NodeDirectory directory;
     private final WeakHost host;
@@ -116,8 +123,8 @@ final class SimulatedNode {
     SimulatedNode(int number, Simulation simulation, SimulatedClock clock) {
         this.number = number;
         this.lease = simulation.leases.get(number % simulation.leases.size());
-        this.patience = QuorumGuard.marginOf(lease).toMillis();
-        Settings settings = settings(lease, simulation.asIfLarge);
+        this.patience = Authority.marginOf(lease).toMillis();
+        Settings settings = settings(simulation.mode, lease, simulation.asIfLarge);
         this.simulation = simulation;
         this.clock = clock;
         takeNewId();
@@ -133,7 +140,8 @@ final class SimulatedNode {
                         return clock.epochMillis();
                     }
                 };
-        this.guard = new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
+        this.database = simulation.database == null ? null : simulation.database.new Client(this);
+        this.guard = newAuthority();
         this.registry = new WeakRegistry(this, threads, simulation);
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
@@ -177,6 +185,40 @@ final class SimulatedNode {
                                 };
                     }
                 };
+    }
+
+    private Authority newAuthority() {
+        Lease own = new Lease(lease, clock, () -> !over);
+        return switch (simulation.mode) {
+            case NO_QUORUM -> Authority.of(Quorum.off(), time, own);
+            case MAJORITY -> new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
+            case DATABASE -> {
+                GroupRules rules = new WeakRules(simulation);
+                long tolerance = simulation.forever ? Group.FOREVER : 3 * lease.toMillis();
+                GroupGuard.Setup setup = new GroupGuard.Setup(
+                        groupId(),
+                        database,
+                        simulation.databaseFaults.successors(),
+                        tolerance,
+                        role -> simulation.trace(this, role.kind()));
+                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own);
+            }
+        };
+    }
+
+    /** The id in the list of the database. */
+    String groupId() {
+        return process() + "@" + process();
+    }
+
+    @Nullable
+    ChildStore childStore() {
+        return database != null ? database : simulation.store;
+    }
+
+    /** Whether its process has ended. */
+    boolean ended() {
+        return over && !running;
     }
 
     String id() {
@@ -239,8 +281,13 @@ final class SimulatedNode {
         return parts;
     }
 
-    WeakGuard guard() {
+    Authority authority() {
         return guard;
+    }
+
+    /** Only with a majority. */
+    WeakGuard guard() {
+        return (WeakGuard) guard;
     }
 
     /** The records that this member keeps, as owner of their partitions or as a backup. */
@@ -308,11 +355,12 @@ final class SimulatedNode {
 
     /** Whether this is a new process that has never heard of another node. */
     boolean knowsNoOther() {
-        return guard.counted() < 2;
+        return simulation.mode == Mode.MAJORITY && guard().counted() < 2;
     }
 
     boolean seesQuorum() {
-        return directory.members().size() >= guard.needed();
+        return directory.members().size() >= guard.report().needed()
+                && (database == null || simulation.database.row().lists(groupId()));
     }
 
     boolean mayRun() {
@@ -320,7 +368,7 @@ final class SimulatedNode {
     }
 
     boolean leaseIsOver() {
-        return guard.leaseIsOver();
+        return guard.lease().isOver();
     }
 
     /** How often this node has noticed that its lease was over. */
@@ -329,13 +377,14 @@ final class SimulatedNode {
     }
 
     private void lookAtLease() {
-        boolean isOver = guard.leaseIsOver();
+        boolean isOver = leaseIsOver();
         if (isOver && !leaseWasOver) {
             leasesLost++;
             lostLeaseAt = simulation.now();
         }
         leaseWasOver = isOver;
-        if (isOver && simulation.now() - lostLeaseAt > patience && simulation.uses(Mitigation.STOP_WHEN_LOST)) {
+        boolean mustStop = isOver && (over || simulation.mode != Mode.NO_QUORUM);
+        if (mustStop && simulation.now() - lostLeaseAt > patience && simulation.uses(Mitigation.STOP_WHEN_LOST)) {
             simulation.referee.mustHaveStoppedChildren(this);
         }
     }
@@ -359,6 +408,9 @@ final class SimulatedNode {
     }
 
     void drain() {
+        if (leaving && database != null) {
+            return;
+        }
         simulation.trace(id, "LEAVES");
         leaving = true;
         parts.drain
@@ -367,11 +419,19 @@ final class SimulatedNode {
                         (empty, failure) -> {
                             simulation.trace(id, "LEFT");
                             drained = Boolean.TRUE.equals(empty);
-                            after(
-                                    simulation.chance(30) ? simulation.between(0, 3_000) : 0,
-                                    () -> simulation.end(this, simulation.between(0, 20)));
+                            parts.keeper.policy.retire(false);
+                            after(simulation.chance(30) ? simulation.between(0, 3_000) : 0, this::close);
                         },
                         threads.control());
+    }
+
+    private void close() {
+        Runnable end = () -> simulation.end(this, simulation.between(0, 20));
+        if (database == null) {
+            end.run();
+        } else {
+            threads.within(lease.toMillis(), parts.keeper.policy.retire(true)).thenRunAsync(end, Runnable::run);
+        }
     }
 
     /** Moves all children away, as an operator can request, and takes children again later. */

@@ -175,7 +175,7 @@ final class SimulatedProcess implements RunningChild {
 
     private void saveCheckpoint(long state) {
         checkpoint = owner.checkpoint(this, bytesOf(state));
-        checkpoint.thenRunAsync(() -> simulation.referee.confirmed(this, state), Runnable::run);
+        checkpoint.thenAcceptAsync(where -> simulation.referee.confirmed(this, state, where), Runnable::run);
     }
 
     private static byte[] bytesOf(long state) {

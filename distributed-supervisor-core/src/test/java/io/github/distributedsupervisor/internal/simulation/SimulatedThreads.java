@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.support.Threads;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ final class SimulatedThreads implements Threads {
     private final SimulatedThread control;
     private final SimulatedThread timer;
     private final SimulatedThread others;
-    private SimulatedThread reconcile;
+    private final Map<String, SimulatedThread> byRole = new HashMap<>();
     private int reads;
     private long readMillis;
 
@@ -34,7 +36,11 @@ final class SimulatedThreads implements Threads {
     }
 
     SimulatedThread reconcile() {
-        return reconcile;
+        return byRole.get("reconcile");
+    }
+
+    SimulatedThread group() {
+        return byRole.get("group");
     }
 
     void slowDownReads(long millis) {
@@ -65,9 +71,7 @@ final class SimulatedThreads implements Threads {
     public SimulatedThread ownThread(String role) {
         SimulatedThread thread = new SimulatedThread(node, simulation);
         all.add(thread);
-        if (role.equals("reconcile")) {
-            reconcile = thread;
-        }
+        byRole.put(role, thread);
         return thread;
     }
 

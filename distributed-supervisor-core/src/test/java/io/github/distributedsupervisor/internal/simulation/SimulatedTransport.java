@@ -82,6 +82,15 @@ final class SimulatedTransport implements Transport {
 
     @Override
     public CompletableFuture<Boolean> isMemberFor(Address address) {
-        throw new UnsupportedOperationException("asked only without a quorum");
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        String id = node.id();
+        simulation.nodes().stream()
+                .filter(other -> SimulatedHazelcast.addressOf(other.id()).equals(address))
+                .filter(other -> other.running() && simulation.network.connects(node, other))
+                .forEach(other -> other.after(simulation.network.hop(), () -> {
+                    boolean member = other.hazelcast().sees(id);
+                    node.after(simulation.network.hop(), () -> answer.complete(member));
+                }));
+        return answer;
     }
 }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.MemoryStore;
-import io.github.distributedsupervisor.internal.cluster.QuorumGuard;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,6 +64,15 @@ final class Simulation {
         }
     }
 
+    final Mode mode;
+    /** Null in the other modes. */
+    final @Nullable SimulatedDatabase database;
+    /** Whether the outage tolerance is endless. */
+    final boolean forever;
+    /** Whether no fault splits the cluster, so that no child may run twice even without a quorum. */
+    final boolean staysTogether;
+
+    final DatabaseFaults databaseFaults = new DatabaseFaults(this);
     final Scenario scenario;
     final List<String> names;
     /** The store of all nodes; null for none. */
@@ -107,6 +116,11 @@ final class Simulation {
 
     /** @param off the rules that are switched off */
     Simulation(long seed, Set<Mitigation> off, boolean traced) {
+        this(Mode.MAJORITY, seed, off, traced);
+    }
+
+    Simulation(Mode mode, long seed, Set<Mitigation> off, boolean traced) {
+        this.mode = mode;
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
         this.slow = seed < 0;
         this.asIfLarge = Math.abs(seed) % 1_000 >= AS_IF_LARGE;
@@ -114,9 +128,14 @@ final class Simulation {
         this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
                 .mapToObj(i -> "child-" + i)
                 .toList();
-        this.store = scenario == Scenario.STORE || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
+        this.store = mode == Mode.DATABASE
+                        || scenario == Scenario.STORE
+                        || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
                 ? new MemoryStore()
                 : null;
+        this.database = mode == Mode.DATABASE ? new SimulatedDatabase(this, store) : null;
+        this.forever = mode == Mode.DATABASE && chance(10);
+        this.staysTogether = mode == Mode.NO_QUORUM && chance(50);
         this.fewChanges = asIfLarge && random.nextInt(3) > 0;
         this.idle = random.nextInt(4) == 0 || fewChanges;
         if (fewChanges && random.nextBoolean()) {
@@ -144,16 +163,22 @@ final class Simulation {
 
     void run() {
         int size = scenario.hasPoison() ? SimulatedFaults.MOST_NODES : FIRST_NODES + random.nextInt(3);
+        if (mode != Mode.MAJORITY && !scenario.hasPoison() && chance(50)) {
+            size = 2;
+        }
         for (int i = 0; i < size; i++) {
             grid.join(newNode());
         }
         new SimulatedClients(this).begin(FAULTS_UNTIL);
         faults.begin(FAULTS_UNTIL);
+        if (database != null) {
+            databaseFaults.begin(FAULTS_UNTIL);
+        }
         runUntil(now + FAULTS_UNTIL);
         calmDown();
         faults.end();
         runUntil(now + LONGEST_MESSAGE);
-        settle(QuorumGuard.holdOf(LONGEST_LEASE).toMillis()
+        settle(Authority.holdOf(LONGEST_LEASE).toMillis()
                 + STABLE_AFTER
                 + 3 * SWEEP); // the lease of a lost node must end first
         long longer = Math.max(scenario.slowestRepairMillis, referee.hasSuspects(grid.only()) ? SUSPECTS_WAIT : 0);
@@ -210,8 +235,10 @@ final class Simulation {
 
     // ---- processes
 
+    /** Only with a quorum does each node take over the time of the others before it runs children. */
     SimulatedNode newNode() {
-        SimulatedClock clock = new SimulatedClock(this, skew(), between(-5, 5));
+        SimulatedClock clock =
+                new SimulatedClock(this, mode == Mode.MAJORITY ? skew() : between(-100, 100), between(-5, 5));
         SimulatedNode node = new SimulatedNode(nodes.size(), this, clock);
         nodes.add(node);
         return node;

@@ -1,12 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -14,16 +12,15 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /** Shows that clusters with random faults keep the promises of the library. docs/simulation.md lists the options. */
@@ -32,7 +29,7 @@ class SimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 120);
     private static final int SLOW_SEEDS = SEEDS / 6;
     private static final @Nullable Long ONE_SEED = Long.getLong("simulation.seed");
-    private static final Path PAGE = Path.of("../docs/simulation.md");
+    private static final @Nullable String ONE_MODE = System.getProperty("simulation.mode");
     private static final int ENOUGH = 500_000;
     private static final boolean SEARCHES = Boolean.getBoolean("simulation.search");
 
@@ -49,51 +46,56 @@ class SimulationTest {
         LOG.setLevel(null);
     }
 
-    @Test
-    void runsEachNameOnceAndWhereItBelongs() {
+    @ParameterizedTest
+    @EnumSource
+    void runsEachNameOnceAndWhereItBelongs(Mode mode) {
+        assumeTrue(ONE_MODE == null || mode.name().equals(ONE_MODE));
         if (ONE_SEED != null) {
-            assertThat(failureOf(ONE_SEED, Set.of())).isNull();
+            assertThat(failureOf(mode, ONE_SEED, Set.of())).isNull();
             return;
         }
         LongAdder starts = new LongAdder();
-        List<Long> broken = search(-SLOW_SEEDS, SEEDS - SLOW_SEEDS, 10, seed -> isBroken(seed, Set.of(), starts));
-        assertThat(broken.isEmpty() ? null : failureOf(broken.get(0), Set.of()))
+        List<Long> broken = search(-SLOW_SEEDS, SEEDS - SLOW_SEEDS, 10, seed -> isBroken(mode, seed, Set.of(), starts));
+        assertThat(broken.isEmpty() ? null : failureOf(mode, broken.get(0), Set.of()))
                 .as("seeds that break: %s", broken)
                 .isNull();
-        System.out.println(
-                "SIMULATION seeds=" + SEEDS + " slow=" + SLOW_SEEDS + " instances=" + starts.sum() + " broken=0");
+        System.out.println("SIMULATION mode=" + mode + " seeds=" + SEEDS + " slow=" + SLOW_SEEDS + " instances="
+                + starts.sum() + " broken=0");
         assertThat(starts.sum()).as("the simulation does something").isGreaterThan(10L * SEEDS);
     }
 
-    @Test
-    void relayAndSlicesKeepThePromises() {
+    @ParameterizedTest
+    @EnumSource
+    void relayAndSlicesKeepThePromises(Mode mode) {
         assertThat(search(
                         Simulation.AS_IF_LARGE,
                         Simulation.AS_IF_LARGE + 20,
                         1,
-                        seed -> isBroken(seed, Set.of(), new LongAdder())))
+                        seed -> isBroken(mode, seed, Set.of(), new LongAdder())))
                 .isEmpty();
     }
 
-    @Test
-    void sameSeedGivesSameTrace() {
-        Simulation first = new Simulation(7, Set.of(), true);
-        Simulation second = new Simulation(7, Set.of(), true);
+    @ParameterizedTest
+    @EnumSource
+    void sameSeedGivesSameTrace(Mode mode) {
+        Simulation first = new Simulation(mode, 7, Set.of(), true);
+        Simulation second = new Simulation(mode, 7, Set.of(), true);
         first.run();
         second.run();
-
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
     }
 
-    /** Tries the seed of the page. A change of the library can make it pass; {@code .ci/seeds} then finds a similar one. */
+    static Stream<Mitigation> rulesWithSeeds() {
+        return Stream.of(Mitigation.values()).filter(rule -> rule.seed != null);
+    }
+
+    /** Tries the seed of the rule. A change of the library can make it pass; {@code .ci/seeds} then finds a similar one. */
     @Tag("slow")
     @Tag("mitigations")
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"MERGED_START", "REMOVE_WHEN_GONE"})
-    void findsFailureWithoutMitigation(Mitigation mitigation) throws IOException {
-        long listed = listedSeed(mitigation);
+    @MethodSource("rulesWithSeeds")
+    void findsFailureWithoutMitigation(Mitigation mitigation) {
+        long listed = Objects.requireNonNull(mitigation.seed);
         long from = listed < 0 ? -ENOUGH : 0;
         List<Long> found = isBrokenWithout(mitigation, listed)
                 ? List.of(listed)
@@ -102,11 +104,10 @@ class SimulationTest {
                         from + (SEARCHES ? ENOUGH : 0),
                         1,
                         seed -> Scenario.of(seed) == Scenario.of(listed) && isBrokenWithout(mitigation, seed));
-
         assertThat(found)
                 .as("a seed that breaks without: %s; .ci/seeds searches one", mitigation.meaning())
                 .isNotEmpty();
-        String failure = failureOf(found.get(0), mitigation.withTwins());
+        String failure = failureOf(mitigation.mode, found.get(0), mitigation.withTwins());
         System.out.println("SIMULATION without " + mitigation + ": "
                 + Objects.requireNonNull(failure).lines().findFirst().orElseThrow());
     }
@@ -129,23 +130,14 @@ class SimulationTest {
         return List.copyOf(found);
     }
 
-    private static long listedSeed(Mitigation mitigation) throws IOException {
-        Matcher row = Pattern.compile(Pattern.quote("| " + mitigation.meaning() + " | ") + "(-?\\d+)")
-                .matcher(Files.readString(PAGE));
-        assertThat(row.find())
-                .as("%s has a row for: %s", PAGE, mitigation.meaning())
-                .isTrue();
-        return Long.parseLong(row.group(1));
-    }
-
     /** Whether the seed fails without this rule, but not when only the other rule against this failure is off. */
     private static boolean isBrokenWithout(Mitigation mitigation, long seed) {
-        return isBroken(seed, mitigation.withTwins(), new LongAdder())
-                && !isBroken(seed, mitigation.twins(), new LongAdder());
+        return isBroken(mitigation.mode, seed, mitigation.withTwins(), new LongAdder())
+                && !isBroken(mitigation.mode, seed, mitigation.twins(), new LongAdder());
     }
 
-    private static boolean isBroken(long seed, Set<Mitigation> off, LongAdder starts) {
-        Simulation simulation = new Simulation(seed, off, false);
+    private static boolean isBroken(Mode mode, long seed, Set<Mitigation> off, LongAdder starts) {
+        Simulation simulation = new Simulation(mode, seed, off, false);
         try {
             simulation.run();
             starts.add(simulation.referee.starts());
@@ -156,8 +148,8 @@ class SimulationTest {
     }
 
     /** Returns the broken promise and the last steps before it; null when all promises were kept. */
-    private static @Nullable String failureOf(long seed, Set<Mitigation> off) {
-        Simulation simulation = new Simulation(seed, off, true);
+    private static @Nullable String failureOf(Mode mode, long seed, Set<Mitigation> off) {
+        Simulation simulation = new Simulation(mode, seed, off, true);
         try {
             simulation.run();
             return null;

@@ -35,7 +35,7 @@ final class WeakHost extends ChildHost {
 
     @Override
     public void confirmsChangesBy(Supplier<CompletableFuture<@Nullable Void>> confirmation) {
-        if (simulation.uses(Mitigation.CONFIRMATION)) {
+        if (simulation.uses(Mitigation.CONFIRMATION) && simulation.uses(Mitigation.AGREED_CHECKPOINT)) {
             super.confirmsChangesBy(confirmation);
         }
     }

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Registry;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class WeakRegistry extends Registry {
                         new PlainMapAccess(),
                         simulation.store == null ? "plain" : "stored",
                         2,
-                        simulation.store,
+                        node.childStore(),
                         node.storeCalls(),
                         node.time()),
                 threads.control(),
@@ -41,6 +42,11 @@ final class WeakRegistry extends Registry {
                 ? super.compareAndSet(expected, update, used)
                 : readUntilAnswered(update.name())
                         .thenComposeAsync(found -> super.compareAndSet(found, update, used), Runnable::run);
+    }
+
+    @Override
+    public int compareWithStore(List<Object> partitionKeys) throws Exception {
+        return simulation.uses(Mitigation.COMPARISON) ? super.compareWithStore(partitionKeys) : 0;
     }
 
     @Override

@@ -1,0 +1,194 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.MemoryStore;
+import io.github.distributedsupervisor.internal.group.FencedStore;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** The database of a cluster in the database mode. Statements fail, lose their answers, and are executed late. */
+final class SimulatedDatabase {
+
+    private final Simulation simulation;
+    private final MemoryStore children;
+    private final Set<SimulatedNode> cutOff = new HashSet<>();
+    private Group row = Group.NONE;
+
+    SimulatedDatabase(Simulation simulation, MemoryStore children) {
+        this.simulation = simulation;
+        this.children = children;
+    }
+
+    Group row() {
+        return row;
+    }
+
+    /** Changes the row as an administrator or the restore of a backup does. */
+    void overwrite(Group other) {
+        row = other;
+    }
+
+    boolean hasTombstone(String name) {
+        return children.all().stream().anyMatch(child -> child.name().equals(name) && child.removed());
+    }
+
+    void cutOff(SimulatedNode node) {
+        simulation.trace(node, "LOSES THE DATABASE");
+        cutOff.add(node);
+    }
+
+    void reconnect() {
+        cutOff.clear();
+    }
+
+    /** The connections of one node. */
+    final class Client implements GroupStore, FencedStore {
+
+        private final SimulatedNode node;
+
+        Client(SimulatedNode node) {
+            this.node = node;
+        }
+
+        private void connect() {
+            if (children.failing || cutOff.contains(node)) {
+                throw SimulatedTransport.NO_ANSWER;
+            }
+        }
+
+        private <T> T execute(Supplier<T> statement) {
+            connect();
+            int luck = simulation.calm() ? 100 : simulation.random.nextInt(100);
+            if (luck == 0) {
+                simulation.after(simulation.between(0, 6_000), () -> simulation.trace(node, "has a late statement:", statement.get()));
+                throw SimulatedTransport.NO_ANSWER;
+            }
+            T result = statement.get();
+            connect();
+            if (luck == 1) {
+                throw SimulatedTransport.NO_ANSWER;
+            }
+            node.threads().group().stall(simulation.network.hop());
+            return result;
+        }
+
+        @Override
+        public Group read() {
+            return execute(() -> row);
+        }
+
+        @Override
+        public boolean beat(Group expected) {
+            return execute(() -> {
+                boolean same = row.isSameChange(expected);
+                if (same) {
+                    row = new Group(
+                            row.term(),
+                            row.beat() + 1,
+                            row.nodes(),
+                            row.waitMillis(),
+                            row.leaseMillis(),
+                            row.toleranceMillis());
+                }
+                return same || !simulation.uses(Mitigation.BEAT_IN_TERM);
+            });
+        }
+
+        @Override
+        public boolean replace(Group expected, Group next) {
+            return execute(() -> write(row.isSameChange(expected) || !simulation.uses(Mitigation.ONE_CHANGE), next));
+        }
+
+        @Override
+        public boolean replaceIfStill(Group expected, Group next) {
+            return execute(() -> write(row.isSameChange(expected) && row.beat() == expected.beat(), next));
+        }
+
+        @Override
+        public boolean insert(Group first) {
+            return execute(() -> write(row.equals(Group.NONE), first));
+        }
+
+        private boolean write(boolean matches, Group next) {
+            if (matches) {
+                Group old = row;
+                row = next;
+                simulation.trace(node, "WRITES", next);
+                if (!old.equals(Group.NONE) && !old.lists(node.groupId())) {
+                    simulation.referee.standbyTakesOver();
+                }
+                simulation.databaseFaults.written(node, old, next);
+            }
+            return matches;
+        }
+
+        @Override
+        public boolean hasChildren() {
+            return execute(() -> !children.names().isEmpty());
+        }
+
+        @Override
+        public void close() {}
+
+        @Override
+        public Map<String, Version> versions() {
+            connect();
+            Map<String, Version> versions = new TreeMap<>();
+            children.all()
+                    .forEach(child -> versions.put(
+                            child.name(), new Version(child.incarnation(), child.revision(), child.removed())));
+            return versions;
+        }
+
+        @Override
+        public Set<String> names() {
+            connect();
+            return children.names();
+        }
+
+        @Override
+        public Map<String, byte[]> load(Collection<String> names) {
+            connect();
+            return children.load(names);
+        }
+
+        private boolean isListed() {
+            return row.lists(node.groupId()) || !simulation.uses(Mitigation.FENCED_SAVES);
+        }
+
+        /** A save that has found its node in the list can commit after the node was dropped. */
+        @Override
+        public void save(StoredChild child) {
+            connect();
+            if (!isListed()) {
+                throw SimulatedTransport.NO_ANSWER;
+            }
+            if (!simulation.calm() && simulation.chance(1)) {
+                simulation.after(simulation.between(0, 2_000), () -> commit(child));
+                throw SimulatedTransport.NO_ANSWER;
+            }
+            commit(child);
+        }
+
+        private void commit(StoredChild child) {
+            if (!children.failing) {
+                simulation.trace(node, "saves", child.name(), child.phase(), child.incarnation(), child.revision());
+                children.save(child);
+            }
+        }
+
+        @Override
+        public void forget(String name) {
+            connect();
+            if (isListed()) {
+                children.forget(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupRules;
+import io.github.distributedsupervisor.internal.group.Standing;
+import java.util.Collection;
+import java.util.Set;
+
+/** Rules of the database mode that can be switched off. */
+final class WeakRules extends GroupRules {
+
+    private final Simulation simulation;
+
+    WeakRules(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    @Override
+    protected boolean saysYes(Standing answer, Standing asker) {
+        return super.saysYes(answer, asker)
+                || (!simulation.uses(Mitigation.NO_WHILE_DROPPING)
+                        && answer.row().isSameChange(asker.row()));
+    }
+
+    @Override
+    protected Set<String> newcomersOf(Standing answer) {
+        return simulation.uses(Mitigation.NEWCOMERS_NAMED) ? super.newcomersOf(answer) : Set.of();
+    }
+
+    @Override
+    protected boolean areEnough(Set<String> yes, Set<String> needed) {
+        return simulation.uses(Mitigation.ALL_AGREE)
+                ? super.areEnough(yes, needed)
+                : 2 * needed.stream().filter(yes::contains).count() > needed.size();
+    }
+
+    @Override
+    protected boolean isTolerant(Standing answer) {
+        return super.isTolerant(answer) || !simulation.uses(Mitigation.TOLERANCE_ENDS);
+    }
+
+    @Override
+    public long stillMillis(Group row, boolean oneIsDead) {
+        return super.stillMillis(row, oneIsDead || !simulation.uses(Mitigation.STANDBY_WAITS));
+    }
+
+    @Override
+    public Group next(
+            Group old,
+            Set<String> nodes,
+            Standing author,
+            Collection<Standing> peers,
+            boolean waiting,
+            long epochMillis) {
+        Group next = super.next(
+                old, nodes, author, peers, waiting && simulation.uses(Mitigation.WAIT_PASSED_ON), epochMillis);
+        return simulation.uses(Mitigation.WAIT_AFTER_DROP)
+                ? next
+                : new Group(next.term(), 0, nodes, 0, next.leaseMillis(), next.toleranceMillis());
+    }
+
+    @Override
+    public long firstIncarnation(long term) {
+        return simulation.uses(Mitigation.INCARNATION_OF_TERM) ? super.firstIncarnation(term) : 0;
+    }
+}
