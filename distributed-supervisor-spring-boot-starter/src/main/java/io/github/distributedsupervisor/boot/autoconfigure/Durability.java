@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.database.DurableWrites;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,7 +13,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
-enum Durability {
+enum Durability implements DurableWrites {
 
     /** The commit is enough, or nothing more can be done. */
     COMMIT,
@@ -20,7 +21,7 @@ enum Durability {
     /** Waits for the disk also with {@code synchronous_commit = off}. Only the transaction of the write is affected. */
     POSTGRESQL {
         @Override
-        String statement(String write) {
+        public String statement(String write) {
             return write + " RETURNING CASE WHEN current_setting('synchronous_commit') = 'off'"
                     + " THEN set_config('synchronous_commit', 'on', true) END";
         }
@@ -29,7 +30,7 @@ enum Durability {
     /** H2 never waits for the disk at a commit. */
     H2_FILE {
         @Override
-        void afterCommit(Connection connection) throws SQLException {
+        public void afterCommit(Connection connection) throws SQLException {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("CHECKPOINT SYNC");
             }
@@ -38,12 +39,13 @@ enum Durability {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Durability.class);
 
-    /** The statement to run for an INSERT or UPDATE. It may return a row instead of a count. */
-    String statement(String write) {
+    @Override
+    public String statement(String write) {
         return write;
     }
 
-    void afterCommit(Connection connection) throws SQLException {}
+    @Override
+    public void afterCommit(Connection connection) throws SQLException {}
 
     /** Prepares a database, and warns about settings with which it can still lose commits. */
     static Durability prepare(DataSource dataSource, String table) {

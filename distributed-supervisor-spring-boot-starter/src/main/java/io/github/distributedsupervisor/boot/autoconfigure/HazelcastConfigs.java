@@ -8,6 +8,7 @@ import com.hazelcast.version.MemberVersion;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ final class HazelcastConfigs {
         join.getMulticastConfig().setEnabled(false);
         String serviceDns = cluster.kubernetes().serviceDns();
         if (cluster.type() == ClusterType.DATABASE) {
+            DatabaseDiscovery.PROPERTIES.forEach((name, value) -> setIfUnset(config, name, value));
             network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
         } else if (StringUtils.hasText(serviceDns)) {
             join.getKubernetesConfig()
@@ -160,6 +162,10 @@ final class HazelcastConfigs {
         if (StringUtils.hasText(cluster.name())) {
             return cluster.name();
         }
+        return defaultName(applicationName);
+    }
+
+    static String defaultName(@Nullable String applicationName) {
         String application = StringUtils.hasText(applicationName) ? applicationName : NAME_WITHOUT_APPLICATION;
         return application + "-" + System.getProperty("user.name", "unknown");
     }

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import java.util.List;
 import org.slf4j.Logger;
@@ -46,6 +47,10 @@ final class HazelcastMember {
     }
 
     static String whyAlone(Config config) {
+        if (DatabaseDiscovery.isUsedBy(config)) {
+            return "Others are looked for in the database. Those on other machines can join only if"
+                    + " distributed-supervisor.cluster.interface is set, for example to 'auto'.";
+        }
         JoinConfig join = config.getAdvancedNetworkConfig().isEnabled()
                 ? config.getAdvancedNetworkConfig().getJoin()
                 : config.getNetworkConfig().getJoin();

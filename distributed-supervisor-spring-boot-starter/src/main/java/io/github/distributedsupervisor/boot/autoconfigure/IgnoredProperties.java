@@ -21,22 +21,26 @@ final class IgnoredProperties implements BindHandler {
     private static final Set<String> ONLY_OF_FIRST =
             Set.of("cluster", "console", "enabled", "endpoint", "name", "store", "supervisors");
 
+    /** The database mode reads them also with the application's own Hazelcast configuration. */
+    private static final Set<String> OF_DATABASE_MODE = Set.of("name", "outagetolerance", "lockdirectory");
+
     private final boolean ownMember;
+    private final boolean database;
     private final boolean kubernetes;
 
-    private IgnoredProperties(boolean ownMember, boolean kubernetes) {
+    private IgnoredProperties(boolean ownMember, boolean database, boolean kubernetes) {
         this.ownMember = ownMember;
+        this.database = database;
         this.kubernetes = kubernetes;
     }
 
     /** @param ownMember whether the starter has configured the Hazelcast member */
     static void warn(Environment environment, boolean ownMember) {
-        boolean kubernetes = SupervisorProperties.bind(environment, BindHandler.DEFAULT)
-                        .cluster()
-                        .kubernetes()
-                        .serviceDns()
-                != null;
-        SupervisorProperties.bind(environment, new IgnoredProperties(ownMember, kubernetes));
+        SupervisorProperties.Cluster cluster =
+                SupervisorProperties.bind(environment, BindHandler.DEFAULT).cluster();
+        boolean database = cluster.type() == ClusterType.DATABASE;
+        boolean kubernetes = cluster.kubernetes().serviceDns() != null;
+        SupervisorProperties.bind(environment, new IgnoredProperties(ownMember, database, kubernetes));
     }
 
     @Override
@@ -50,7 +54,9 @@ final class IgnoredProperties implements BindHandler {
     }
 
     private @Nullable String whyIgnored(ConfigurationPropertyName name) {
-        if (CLUSTER.isAncestorOf(name) && !ownMember) {
+        String last = name.getLastElement(Form.UNIFORM);
+        boolean ofMember = !last.equals("type") && !(database && OF_DATABASE_MODE.contains(last));
+        if (CLUSTER.isAncestorOf(name) && ofMember && !ownMember) {
             return "the application has its own Hazelcast configuration; set it there";
         }
         if (kubernetes && name.equals(CLUSTER.append("members"))) {

@@ -10,6 +10,8 @@ import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.LogListener;
 import java.util.EventListener;
 import java.util.logging.Level;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class JoinRefusal implements LifecycleListener, HazelcastInstanceAware, LogListener {
 
-    private static final String REASON = "Reason of failure for node join: ";
+    private static final Pattern REASON = Pattern.compile(
+            "(?:Reason of failure for node join|A Configuration mismatch was detected): (.*)", Pattern.DOTALL);
 
     private static volatile @Nullable String last;
 
@@ -50,10 +53,9 @@ final class JoinRefusal implements LifecycleListener, HazelcastInstanceAware, Lo
 
     @Override
     public void log(LogEvent event) {
-        String message = String.valueOf(event.getLogRecord().getMessage());
-        int start = message.indexOf(REASON);
-        if (start >= 0) {
-            last = message.substring(start + REASON.length());
+        Matcher reason = REASON.matcher(String.valueOf(event.getLogRecord().getMessage()));
+        if (reason.find()) {
+            last = reason.group(1);
         }
     }
 }

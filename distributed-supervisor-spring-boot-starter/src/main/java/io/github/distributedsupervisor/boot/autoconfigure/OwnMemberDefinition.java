@@ -6,6 +6,7 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationContext;
 
 /**
  * Lets {@link OwnMember} create the member that Spring Boot would create from the starter's configuration. The
@@ -37,7 +38,17 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
         registry.registerBeanDefinition(BEAN, definition);
     }
 
-    static HazelcastInstance start(OwnMember member, Config config) {
-        return member.create(config);
+    static HazelcastInstance start(
+            OwnMember member, Config config, SupervisorProperties properties, ApplicationContext context) {
+        DatabaseMode mode = context.getBeanProvider(DatabaseMode.class).getIfAvailable();
+        if (mode == null || properties.cluster().type() != ClusterType.DATABASE) {
+            return member.create(config);
+        }
+        // The stores wait for migrations, such as those of Flyway. With this property they also wait for JPA, which
+        // waits for the member.
+        if (!context.getEnvironment().getProperty("spring.jpa.defer-datasource-initialization", Boolean.class, false)) {
+            context.getBean(ChildStores.class);
+        }
+        return mode.join(config, () -> member.create(config));
     }
 }

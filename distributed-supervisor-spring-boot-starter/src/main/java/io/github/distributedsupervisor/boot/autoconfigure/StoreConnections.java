@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.database.LentConnections;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -23,7 +24,7 @@ import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
  * Lends connections to the store, and replaces those that have become useless. If possible, they come from a pool of its
  * own, because callers that wait for the store may hold all connections of the application.
  */
-final class StoreConnections implements AutoCloseable {
+final class StoreConnections implements LentConnections, AutoCloseable {
 
     /** The name of the bean with which an application gives the store a data source of its own. */
     static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
@@ -95,7 +96,8 @@ final class StoreConnections implements AutoCloseable {
     }
 
     /** Runs an action, and once more if its connection may be the reason for a failure. It must be repeatable. */
-    <T> T use(int seconds, ConnectionCallback<T> action) {
+    @Override
+    public <T> T use(int seconds, ConnectionCallback<T> action) {
         AtomicBoolean useless = new AtomicBoolean();
         ConnectionCallback<T> limited = connection -> {
             int usual = limitAnswers(connection, (int) TimeUnit.SECONDS.toMillis(seconds));

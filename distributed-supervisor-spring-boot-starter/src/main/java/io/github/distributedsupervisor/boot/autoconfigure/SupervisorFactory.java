@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
@@ -153,6 +154,9 @@ class SupervisorFactory {
                         supervisor,
                         new DeclaredChildren(supervisor, declarations(bean)),
                         propertiesOf(bean).drainTimeout())));
+        if (first.cluster().type() == ClusterType.DATABASE) {
+            running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
+        }
         return running;
     }
 
@@ -171,6 +175,18 @@ class SupervisorFactory {
             return; // the application has built its own supervisor on one of several members
         }
         beanFactory.getBeansOfType(DistributedSupervisor.class).forEach((bean, supervisor) -> {
+            NodeRole role = supervisor.operations().role().orElse(null);
+            if (role != null) {
+                LOGGER.info(
+                        "Supervisor '{}' has joined the cluster '{}' at {}; the database decides, outage-tolerance: {},"
+                                + " role: {}",
+                        supervisor.name(),
+                        hazelcast.getConfig().getClusterName(),
+                        role.address(),
+                        first.cluster().outageTolerance(),
+                        role.kind());
+                return;
+            }
             List<SupervisorNode> nodes = supervisor.nodes();
             LOGGER.info(
                     "Supervisor '{}' has joined the cluster '{}' as node '{}'; nodes: {}, min-nodes: {}, store: {}",

@@ -42,6 +42,11 @@ class SupervisorHazelcastAutoConfiguration {
         return handler -> new EmptyValues(handler, PropertyNames.ROOT, environment);
     }
 
+    @Bean
+    static BeanFactoryPostProcessor supervisorModeSettings(Environment environment) {
+        return beanFactory -> ModeSettings.check(environment);
+    }
+
     @Bean(OWN_CONFIG)
     @Conditional(NothingConfigured.class)
     Config supervisorHazelcastConfig(

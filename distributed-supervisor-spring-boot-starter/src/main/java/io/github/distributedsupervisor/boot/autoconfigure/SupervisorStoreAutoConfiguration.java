@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.database.Owner;
+import io.github.distributedsupervisor.boot.internal.database.Tables;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -17,6 +19,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -27,6 +30,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnProperty(name = "distributed-supervisor.store.type", havingValue = "jdbc")
 @ConditionalOnSingleCandidate(DataSource.class)
 @EnableConfigurationProperties(SupervisorProperties.class)
+@ImportRuntimeHints(StoreRuntimeHints.class)
 class SupervisorStoreAutoConfiguration {
 
     private final DataSource dataSource;
@@ -49,10 +53,16 @@ class SupervisorStoreAutoConfiguration {
     }
 
     @Bean
+    DatabaseMode supervisorDatabaseMode(SupervisorProperties properties, Environment environment) {
+        return new DatabaseMode(dataSource, properties, environment);
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
             ChildStoreSchema schema,
             StoreConnections connections,
+            DatabaseMode databaseMode,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
@@ -63,7 +73,14 @@ class SupervisorStoreAutoConfiguration {
         if (!onlyForStore) {
             connections.separate();
         }
-        return (cluster, supervisor) -> new JdbcChildStore(connections, durability, table, cluster, supervisor);
+        if (properties.cluster().type() == ClusterType.DATABASE) {
+            return databaseMode.stores(connections, durability);
+        }
+        return (cluster, supervisor) -> {
+            new ModeSwitch(dataSource, new Tables(table), new Owner(cluster, supervisor))
+                    .refuseListedNodes(connections);
+            return new JdbcChildStore(connections, durability, table, cluster, supervisor);
+        };
     }
 
     private static boolean isOfSpringBoot(ConfigurableListableBeanFactory beanFactory) {
@@ -90,7 +107,7 @@ class SupervisorStoreAutoConfiguration {
     static final class HazelcastDependsOnStore extends AbstractDependsOnBeanFactoryPostProcessor {
 
         HazelcastDependsOnStore() {
-            super(HazelcastInstance.class, DataSource.class, StoreConnections.class);
+            super(HazelcastInstance.class, DataSource.class, StoreConnections.class, DatabaseMode.class);
         }
     }
 }

@@ -1,0 +1,122 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.boot.internal.database.LentConnections;
+import io.github.distributedsupervisor.boot.internal.database.Owner;
+import io.github.distributedsupervisor.boot.internal.database.Tables;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Looks at the start for what nodes with the other type of cluster have left in the database. */
+final class ModeSwitch {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(ModeSwitch.class);
+    private static final int SECONDS = 10;
+
+    private final JdbcTemplate jdbc;
+    private final Tables tables;
+    private final Owner owner;
+
+    ModeSwitch(DataSource dataSource, Tables tables, Owner owner) {
+        this.jdbc = new JdbcTemplate(dataSource);
+        this.tables = tables;
+        this.owner = owner;
+    }
+
+    /**
+     * For a node that ignores the list: refuses to run beside listed nodes. Deletes an empty list, which would let the
+     * next node in the database mode take over at once, beside this one.
+     */
+    void refuseListedNodes(LentConnections connections) {
+        List<String> lists;
+        try {
+            lists = connections.use(SECONDS, ModeSwitch::mayHaveLists) ? lists() : List.of();
+        } catch (DataAccessException e) {
+            if (!(e.getMostSpecificCause() instanceof SQLException cause)
+                    || !String.valueOf(cause.getSQLState()).startsWith("42")) {
+                throw e;
+            }
+            LOGGER.debug("The table {} belongs to another schema or user", Tables.GROUP, e);
+            return;
+        }
+        if (lists.contains("")) {
+            jdbc.execute((ConnectionCallback<Boolean>) this::deleteEmptyList);
+            lists = lists();
+        }
+        if (!lists.isEmpty() && !lists.contains("")) {
+            throw new InvalidSupervisorSetupException(
+                    "The table '" + tables.group() + "' lists active nodes of the supervisor '" + owner.supervisor()
+                            + "' in the cluster '" + owner.cluster() + "': " + lists.get(0) + ". They have"
+                            + " distributed-supervisor.cluster.type=database and this node has not, so it would run all"
+                            + " children a second time.",
+                    "Set distributed-supervisor.cluster.type=database here too. To switch the mode off, stop all those"
+                            + " nodes first; the last one empties the list. If they have crashed, run: DELETE FROM "
+                            + tables.group() + " WHERE cluster_name = " + literal(owner.cluster())
+                            + " AND supervisor_name = " + literal(owner.supervisor()));
+        }
+    }
+
+    /** Asks the catalog first, because databases and drivers log a failed query as an error. */
+    private static boolean mayHaveLists(Connection connection) throws SQLException {
+        DatabaseMetaData about = connection.getMetaData();
+        String name = about.storesUpperCaseIdentifiers() ? Tables.GROUP.toUpperCase(Locale.ROOT) : Tables.GROUP;
+        try (ResultSet found = about.getTables(null, null, name, null)) {
+            return found.next();
+        }
+    }
+
+    private List<String> lists() {
+        String sql = "SELECT nodes FROM " + tables.group() + Owner.WHERE;
+        return jdbc.query(sql, (row, number) -> row.getString(1), owner.cluster(), owner.supervisor());
+    }
+
+    private boolean deleteEmptyList(Connection connection) throws SQLException {
+        String sql = "DELETE FROM " + tables.group() + Owner.WHERE + " AND nodes = ''";
+        try (PreparedStatement delete = connection.prepareStatement(sql)) {
+            delete.setString(1, owner.cluster());
+            delete.setString(2, owner.supervisor());
+            boolean deleted = delete.executeUpdate() > 0;
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+            return deleted;
+        }
+    }
+
+    /** For the first node in the database mode: warns when the children were stored under another cluster name. */
+    void warnOfChildrenLeftUnder(String earlierName) {
+        if (!earlierName.equals(owner.cluster())
+                && lists().isEmpty()
+                && !hasChildren(owner.cluster())
+                && hasChildren(earlierName)) {
+            LOGGER.warn(
+                    "The table '{}' has children of the supervisor '{}' under the cluster name '{}', which this"
+                            + " application has without cluster.type=database. They are not taken over, because"
+                            + " distributed-supervisor.cluster.name is '{}'. To continue with them, set it to the"
+                            + " earlier name.",
+                    tables.child(),
+                    owner.supervisor(),
+                    earlierName,
+                    owner.cluster());
+        }
+    }
+
+    private boolean hasChildren(String cluster) {
+        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " LIMIT 1";
+        return !jdbc.queryForList(sql, cluster, owner.supervisor()).isEmpty();
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+}

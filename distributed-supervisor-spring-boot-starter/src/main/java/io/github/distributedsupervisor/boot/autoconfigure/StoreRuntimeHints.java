@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.boot.internal.database.Dialect;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+
+/** Keeps the scripts of the store, and the settings that it reads from a data source, in a native image. */
+final class StoreRuntimeHints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+        hints.resources().registerPattern(Dialect.SCRIPTS + "*.sql");
+        for (String type : List.of(
+                "com.zaxxer.hikari.HikariDataSource",
+                "com.zaxxer.hikari.HikariConfig",
+                "com.zaxxer.hikari.HikariConfigMXBean",
+                "com.zaxxer.hikari.HikariCredentialsProvider",
+                "com.zaxxer.hikari.util.Credentials",
+                "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource")) {
+            hints.reflection().registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.github.distributedsupervisor.boot.internal.discovery;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.JoinConfig;
+import com.hazelcast.config.ListenerConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import io.github.distributedsupervisor.boot.internal.database.MemberTable;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts one Hazelcast member that finds the others through the database. It decides nothing about children. */
+public final class DatabaseDiscovery implements AutoCloseable {
+
+    /** The settings of Hazelcast that differ from those of a member with listed addresses. */
+    public static final Map<String, String> PROPERTIES = Map.of(
+            // an address that accepts connections but does not answer holds up a start for this time
+            "hazelcast.max.join.seconds", "10",
+            // the address of a deleted pod answers nothing at all, and must be given up well within that time
+            "hazelcast.socket.connect.timeout.seconds", "3",
+            "hazelcast.merge.first.run.delay.seconds", "2",
+            "hazelcast.merge.next.run.delay.seconds", "2");
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseDiscovery.class);
+    private static final String ENABLED = "hazelcast.discovery.enabled";
+
+    private final Function<String, MemberTable> tables;
+    private volatile @Nullable Presence presence;
+    /** While this is set, a member that finds no cluster founds its own instead of ending. */
+    private volatile boolean hideOthers;
+
+    /** Takes a function that opens the table for the name of a Hazelcast cluster. */
+    public DatabaseDiscovery(Function<String, MemberTable> tables) {
+        this.tables = tables;
+    }
+
+    /** Whether a member with this configuration was started by this class. */
+    public static boolean isUsedBy(Config config) {
+        return joinOf(config).getDiscoveryConfig().getDiscoveryServiceProvider() != null
+                && config.getListenerConfigs().stream().anyMatch(each -> each.getImplementation() instanceof Merges);
+    }
+
+    /**
+     * Creates the member. If it cannot join the others, creates it once more without them; it merges later. A
+     * configuration to which a customizer has added another way to find members keeps that way.
+     *
+     * @param config the configuration, which is changed
+     * @param member creates a member with this configuration
+     * @param refused whether the cluster has refused the member because of its settings, which no merge would heal
+     */
+    public HazelcastInstance join(Config config, Supplier<HazelcastInstance> member, BooleanSupplier refused) {
+        JoinConfig join = joinOf(config);
+        if (findsMembers(join)) {
+            return member.get();
+        }
+        config.setProperty(ENABLED, "true");
+        config.addListenerConfig(new ListenerConfig(new Merges()));
+        join.getDiscoveryConfig().setDiscoveryServiceProvider(settings -> {
+            Address address = settings.getDiscoveryNode().getPrivateAddress();
+            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> hideOthers);
+            presence = made;
+            return made;
+        });
+        try {
+            return member.get();
+        } catch (IllegalStateException e) {
+            Presence failed = presence;
+            List<Address> others = failed == null ? List.of() : failed.others();
+            if (others.isEmpty() || refused.getAsBoolean()) {
+                throw e;
+            }
+            LOGGER.warn(
+                    "This member could not join those at {}: one of them accepts connections but does not answer. It"
+                            + " may be paused, lie behind a proxy, or have other TLS settings. This member starts alone"
+                            + " and joins the others when they answer.",
+                    others);
+        }
+        close();
+        hideOthers = true;
+        try {
+            return member.get();
+        } finally {
+            hideOthers = false;
+        }
+    }
+
+    private static JoinConfig joinOf(Config config) {
+        return config.getAdvancedNetworkConfig().isEnabled()
+                ? config.getAdvancedNetworkConfig().getJoin()
+                : config.getNetworkConfig().getJoin();
+    }
+
+    private static boolean findsMembers(JoinConfig join) {
+        return join.getTcpIpConfig().isEnabled()
+                || join.getMulticastConfig().isEnabled()
+                || join.getKubernetesConfig().isEnabled()
+                || join.getAwsConfig().isEnabled()
+                || join.getGcpConfig().isEnabled()
+                || join.getAzureConfig().isEnabled()
+                || join.getEurekaConfig().isEnabled()
+                || join.getDiscoveryConfig().isEnabled()
+                || join.getDiscoveryConfig().getDiscoveryServiceProvider() != null;
+    }
+
+    /** Deletes the address of the member from the database. */
+    @Override
+    public void close() {
+        Presence last = presence;
+        if (last != null) {
+            last.close();
+        }
+    }
+
+    /** A member whose target dies during a merge tries all known addresses, and would end at a silent one. */
+    private final class Merges implements LifecycleListener {
+
+        @Override
+        public void stateChanged(LifecycleEvent event) {
+            switch (event.getState()) {
+                case MERGING -> hideOthers = true;
+                case MERGED, MERGE_FAILED -> hideOthers = false;
+                default -> {}
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.github.distributedsupervisor.boot.internal.discovery;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.spi.discovery.DiscoveryNode;
+import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
+import com.hazelcast.spi.discovery.integration.DiscoveryService;
+import io.github.distributedsupervisor.boot.internal.database.MemberTable;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Keeps the address of one member in the database, and a copy of the others' addresses, from which Hazelcast's threads
+ * get their answers. During an outage the copy stays as it is. It is a service and not a strategy of Hazelcast, which
+ * would lose the order of the addresses.
+ */
+final class Presence implements DiscoveryService {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(Presence.class);
+    private static final long READ_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int ATTEMPTS_AT_START = 3;
+
+    private final MemberTable table;
+    private final String address;
+    private final BooleanSupplier hideOthers;
+    private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
+
+    private volatile List<DiscoveryNode> others = List.of();
+    private volatile boolean ended;
+    private boolean announced;
+    private boolean failing;
+    private long renewedNanos;
+
+    Presence(MemberTable table, Address address, BooleanSupplier hideOthers) {
+        this.table = table;
+        this.address = address.getHost() + ":" + address.getPort();
+        this.hideOthers = hideOthers;
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Commits the address and reads afterwards, so of two members that start together at least one sees the other. Runs
+     * on the thread that creates the member.
+     */
+    @Override
+    public synchronized void start() {
+        announced = true;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                table.removeOutdated(address);
+                renew();
+                read();
+                thread.start();
+                return;
+            } catch (DataAccessException e) {
+                if (attempt == ATTEMPTS_AT_START) { // members that start together can deadlock in MySQL
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void keep() {
+        while (!ended) {
+            LockSupport.parkNanos(READ_NANOS);
+            refresh();
+        }
+        close();
+    }
+
+    private synchronized void refresh() {
+        if (ended) {
+            return;
+        }
+        try {
+            if (failing || System.nanoTime() - renewedNanos >= RENEW_NANOS) {
+                renew();
+            }
+            read();
+            if (failing) {
+                LOGGER.info("The database has the address {} of this member again", address);
+            }
+            failing = false;
+        } catch (RuntimeException e) {
+            if (!failing) {
+                LOGGER.warn(
+                        "Cannot renew the address {} in the database, so new members may not find this one: {}",
+                        address,
+                        e.getMessage());
+            }
+            failing = true;
+        }
+    }
+
+    private void renew() {
+        renewedNanos = System.nanoTime();
+        table.announce(address);
+    }
+
+    private void read() {
+        List<DiscoveryNode> found = new ArrayList<>();
+        for (String text : table.others().stream().distinct().toList()) {
+            int colon = text.lastIndexOf(':');
+            try {
+                int port = Integer.parseInt(text.substring(colon + 1));
+                found.add(new SimpleDiscoveryNode(new Address(text.substring(0, colon), port)));
+            } catch (UnknownHostException | IllegalArgumentException | IndexOutOfBoundsException e) {
+                LOGGER.debug("Skipping the address '{}' of a member", text, e);
+            }
+        }
+        others = List.copyOf(found);
+    }
+
+    @Override
+    public Iterable<DiscoveryNode> discoverNodes() {
+        return hideOthers.getAsBoolean() ? List.of() : others;
+    }
+
+    /** The addresses of the other members, as they were read last. */
+    List<Address> others() {
+        return others.stream().map(DiscoveryNode::getPrivateAddress).toList();
+    }
+
+    @Override
+    public Map<String, String> discoverLocalMetadata() {
+        return Map.of();
+    }
+
+    /** May be called on a thread of Hazelcast, so the own thread deletes the row. */
+    @Override
+    public void destroy() {
+        ended = true;
+        LockSupport.unpark(thread);
+    }
+
+    /** Returns when the row is deleted, or when that has failed. Idempotent. */
+    synchronized void close() {
+        destroy();
+        try (table) {
+            if (announced) {
+                announced = false;
+                table.withdraw();
+            }
+        } catch (DataAccessException e) {
+            LOGGER.debug("Cannot delete the address {}; it expires", address, e);
+        }
+    }
+}

@@ -1,0 +1,317 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static io.github.distributedsupervisor.boot.autoconfigure.StoreContexts.ann;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.distributedsupervisor.boot.internal.database.Connector;
+import io.github.distributedsupervisor.boot.internal.database.MemberTable;
+import io.github.distributedsupervisor.boot.internal.database.Tables;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.group.FencedStore;
+import io.github.distributedsupervisor.internal.group.FencedStore.Version;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** The statements of the database mode, which each database must pass. */
+@ExtendWith(OutputCaptureExtension.class)
+abstract class ClusterDatabaseContract {
+
+    static final String A = "3f9c0a1b2c3d4e5f@10.0.0.5:5701";
+    static final String B = "77aa0a1b2c3d4e5f@[fe80::1%eth0]:5701";
+
+    final String cluster = "it's-" + UUID.randomUUID();
+    private final List<GroupStore> opened = new CopyOnWriteArrayList<>();
+
+    abstract TestDatabase database();
+
+    @AfterEach
+    void closeGroups() {
+        opened.forEach(GroupStore::close);
+    }
+
+    ApplicationContextRunner runner() {
+        return StoreContexts.runner().withPropertyValues(database().mode(cluster));
+    }
+
+    ClusterDatabase databaseOf(ApplicationContext context) {
+        return (ClusterDatabase) StoreContexts.storeOf(context, cluster + "-hz5.7");
+    }
+
+    GroupStore groupOf(ApplicationContext context) {
+        GroupStore group = databaseOf(context).openGroup();
+        opened.add(group);
+        return group;
+    }
+
+    static Group row(long term, String... nodes) {
+        return new Group(term, 0, Set.of(nodes), 4_000, 3_000, Group.FOREVER);
+    }
+
+    @Test
+    void listChangesOnlyByCompareAndSet() {
+        runner().run(context -> {
+            GroupStore group = groupOf(context);
+            assertThat(group.read()).isEqualTo(Group.NONE);
+            assertThat(group.beat(row(1, A))).isFalse();
+            assertThat(group.insert(row(1, A))).isTrue();
+            assertThat(group.insert(row(2, B))).isFalse();
+            assertThat(group.read()).isEqualTo(row(1, A));
+
+            assertThat(group.beat(row(2, A))).isFalse();
+            assertThat(group.beat(row(1, B))).isFalse();
+            assertThat(group.beat(row(1, A))).isTrue();
+            assertThat(group.read().beat()).isOne();
+
+            assertThat(group.replaceIfStill(row(1, A), row(2, B))).isFalse();
+            assertThat(group.replace(row(0, A), row(2, B))).isFalse();
+            assertThat(group.replace(row(1, A, B), row(2, B))).isFalse();
+            assertThat(group.replace(row(1, A), row(2))).isTrue();
+            assertThat(group.replaceIfStill(row(2), row(3, A, B))).isTrue();
+            assertThat(group.read()).isEqualTo(row(3, A, B));
+        });
+    }
+
+    @Test
+    void oneOfRacingChangesWins() {
+        runner().run(context -> {
+            List<GroupStore> groups =
+                    IntStream.range(0, 6).mapToObj(i -> groupOf(context)).toList();
+            assertThat(race(6, i -> groups.get(i).insert(row(1, "n" + i)))).isOne();
+            Group first = groups.get(0).read();
+            assertThat(race(6, i -> groups.get(i).beat(first))).isEqualTo(6);
+            assertThat(race(6, i -> groups.get(i).replace(first, row(2, "m" + i))))
+                    .isOne();
+        });
+    }
+
+    @Test
+    void onlyListedNodeChangesTheStore() {
+        runner().run(context -> {
+            GroupStore group = groupOf(context);
+            FencedStore store = databaseOf(context).fencedFor(A);
+            assertThatThrownBy(() -> store.save(ann(1))).hasMessageContaining("does not list");
+            assertThat(group.hasChildren()).isFalse();
+
+            group.insert(row(1, A, B));
+            store.save(ann(1));
+            store.save(ann(3));
+            store.save(ann(2));
+            store.save(new StoredChild("gone", "room", "REMOVED", true, 1, 1, new byte[0]));
+            group.replace(row(1, A, B), row(2, B));
+
+            for (int revision = 2; revision <= 4; revision++) {
+                StoredChild late = ann(revision);
+                assertThatThrownBy(() -> store.save(late)).hasMessageContaining("does not list");
+            }
+            store.forget("gone");
+            assertThat(store.versions())
+                    .isEqualTo(Map.of("ann", new Version(1, 3, false), "gone", new Version(1, 1, true)));
+            assertThat(store.load(List.of("ann")).get("ann")).containsExactly(3);
+
+            databaseOf(context).fencedFor(B).forget("gone");
+            databaseOf(context).fencedFor(B).forget("ann");
+            assertThat(store.names()).containsExactly("ann");
+            assertThat(group.hasChildren()).isTrue();
+            assertThat(database().sql().queryForList("SELECT cluster_name FROM supervised_child", String.class))
+                    .contains(cluster);
+        });
+    }
+
+    @Test
+    void idMustMatchAsAWholeAmongHundreds() {
+        runner().run(context -> {
+            Set<String> nodes =
+                    IntStream.range(0, 3_000).mapToObj(i -> A + "0" + i).collect(Collectors.toSet());
+            nodes.add(B);
+            GroupStore group = groupOf(context);
+            group.insert(new Group(1, 0, nodes, 0, 0, 0));
+            assertThat(group.beat(group.read())).isTrue();
+
+            for (String other : List.of(A, "%", B.substring(1), B.replace("eth0", ""), B.replace("aa", "AA"))) {
+                assertThatThrownBy(() -> databaseOf(context).fencedFor(other).save(ann(1)), other)
+                        .hasMessageContaining("does not list");
+            }
+            databaseOf(context).fencedFor(B).save(ann(1));
+        });
+    }
+
+    @Test
+    void concurrentSavesKeepTheNewestAlsoWithoutAutoCommit() {
+        runner().withPropertyValues("spring.datasource.hikari.auto-commit=false")
+                .withUserConfiguration(StoreWithoutAutoCommit.class)
+                .run(context -> {
+                    GroupStore group = groupOf(context);
+                    group.insert(row(1, A));
+                    FencedStore store = databaseOf(context).fencedFor(A);
+                    for (int round = 0; round < 20; round++) {
+                        String name = "child-" + round;
+                        race(5, i -> {
+                            if (i == 0) {
+                                return group.beat(row(1, A));
+                            }
+                            store.save(new StoredChild(name, "room", "RUNNING", false, 1, i, new byte[1]));
+                            return true;
+                        });
+                    }
+                    assertThat(store.versions().values()).hasSize(20).containsOnly(new Version(1, 4, false));
+                });
+    }
+
+    static class StoreWithoutAutoCommit {
+        @Bean(name = StoreConnections.DATA_SOURCE_BEAN, defaultCandidate = false)
+        DataSource store(DataSourceProperties properties) {
+            HikariDataSource pool = properties
+                    .initializeDataSourceBuilder()
+                    .type(HikariDataSource.class)
+                    .build();
+            pool.setAutoCommit(false);
+            return pool;
+        }
+    }
+
+    @Test
+    void beatNeedsNoConnectionOfAnyPool(CapturedOutput output) {
+        runner().withPropertyValues("spring.datasource.hikari.maximum-pool-size=1")
+                .run(context -> {
+                    GroupStore group = groupOf(context);
+                    try (Connection only = context.getBean(DataSource.class).getConnection()) {
+                        assertThat(only.isValid(1)).isTrue();
+                        assertThat(context.getBean(StoreConnections.class)
+                                        .<Boolean>use(1, held -> group.insert(row(1, A)) && group.beat(row(1, A))))
+                                .isTrue();
+                    }
+                    assertThat(output).doesNotContain("The cluster keeps one connection");
+                });
+    }
+
+    @Test
+    void databaseGivesUpStatementsThatWaitForALock() {
+        runner().run(context -> {
+            GroupStore group = groupOf(context);
+            group.insert(row(1, A));
+            try (Connection operator = database().unpooled().getConnection();
+                    Statement statement = operator.createStatement()) {
+                operator.setAutoCommit(false);
+                statement.executeUpdate("UPDATE supervisor_group SET beat = beat");
+                assertThatThrownBy(() -> group.beat(row(1, A))).isInstanceOf(RuntimeException.class);
+                assertThatThrownBy(() -> group.replace(row(1, A), row(2, B))).isInstanceOf(RuntimeException.class);
+                operator.rollback();
+            }
+            assertThat(group.beat(row(1, A))).isTrue();
+            assertThat(group.read().beat()).as("no abandoned statement ran").isOne();
+        });
+    }
+
+    @Test
+    void membersSeeFreshAddressesOfTheirNameYoungestFirst() {
+        Tables tables = new Tables("supervised_child");
+        DataSource source = database().unpooled();
+        Connector connector = Connector.to(
+                source, ClusterSchema.prepare(source, tables, SupervisorProperties.InitializeSchema.ALWAYS));
+        try (MemberTable me = new MemberTable(connector, tables, cluster, "new");
+                MemberTable older = new MemberTable(connector, tables, cluster, "new");
+                MemberTable younger = new MemberTable(connector, tables, cluster, "new");
+                MemberTable otherVersion = new MemberTable(connector, tables, cluster, "old")) {
+            me.announce("me:1");
+            older.announce("older:1");
+            younger.announce("younger:1");
+            otherVersion.announce("other:1");
+            age("older:1", "'10' SECOND");
+            assertThat(me.others()).containsExactly("younger:1", "older:1");
+
+            age("older:1", "'11' SECOND");
+            assertThat(me.others()).containsExactly("younger:1");
+            older.announce("older:1");
+            younger.withdraw();
+            assertThat(me.others()).containsExactly("older:1");
+
+            age("other:1", "'25' HOUR");
+            younger.announce("me:1");
+            me.removeOutdated("me:1");
+            assertThat(database()
+                            .sql()
+                            .queryForList(
+                                    "SELECT address FROM supervisor_member WHERE cluster_name = ?",
+                                    String.class,
+                                    cluster))
+                    .containsExactlyInAnyOrder("me:1", "older:1");
+        }
+    }
+
+    private void age(String address, String interval) {
+        String sql = "UPDATE supervisor_member SET seen_at = seen_at - INTERVAL " + interval + " WHERE address = ?";
+        database().sql().update(sql, address);
+    }
+
+    @Test
+    void nodeOfTheOtherTypeRefusesListedNodesAndDeletesAnEmptyList() {
+        runner().run(active -> {
+            GroupStore group = groupOf(active);
+            group.insert(row(1, A));
+            runner().withPropertyValues("distributed-supervisor.cluster.type=network")
+                    .run(context -> {
+                        assertThatThrownBy(() -> StoreContexts.storeOf(context, cluster))
+                                .hasMessageContaining(A)
+                                .isInstanceOfSatisfying(
+                                        InvalidSupervisorSetupException.class,
+                                        refusal -> database()
+                                                .sql()
+                                                .execute(refusal.action().split("run: ", -1)[1]));
+                        assertThat(group.insert(row(2))).isTrue();
+
+                        assertThat(StoreContexts.storeOf(context, cluster)).isNotInstanceOf(ClusterDatabase.class);
+                        assertThat(group.read()).isEqualTo(Group.NONE);
+                    });
+        });
+    }
+
+    /** Returns how many of the simultaneous attempts have returned true. */
+    private static int race(int racers, IntPredicate attempt) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(racers);
+        try {
+            CyclicBarrier together = new CyclicBarrier(racers);
+            List<Callable<Boolean>> attempts = new ArrayList<>();
+            IntStream.range(0, racers)
+                    .forEach(racer -> attempts.add(() -> {
+                        together.await();
+                        return attempt.test(racer);
+                    }));
+            int won = 0;
+            for (Future<Boolean> each : threads.invokeAll(attempts)) {
+                won += each.get() ? 1 : 0;
+            }
+            return won;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.database.Dialect;
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+
+/** The database mode starts with settings that fit together, and otherwise says what to do. */
+@ExtendWith(OutputCaptureExtension.class)
+class ModeSettingsTest {
+
+    private final TestDatabase database = TestDatabase.inMemory();
+    private final ApplicationContextRunner application = SupervisorRunner.create(
+                    DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class)
+            .withPropertyValues(database.mode("shop"));
+    private final ApplicationContextRunner stores = StoreContexts.runner().withPropertyValues(database.mode("shop"));
+
+    private static String[] properties(String settings) {
+        return Stream.of(settings.split(" ", -1))
+                .map(each -> "distributed-supervisor." + each)
+                .toArray(String[]::new);
+    }
+
+    /** The innermost message of the failure, or the description and action of a refusal. */
+    private static String explanation(Throwable failure) {
+        if (failure instanceof InvalidSupervisorSetupException refusal) {
+            return refusal.getMessage() + " " + refusal.action();
+        }
+        return failure.getCause() == null ? failure.getMessage() : explanation(failure.getCause());
+    }
+
+    private static ClusterDatabase databaseOf(ApplicationContext context) {
+        return (ClusterDatabase) StoreContexts.storeOf(context, "earlier");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "store.type=none, Set distributed-supervisor.store.type=jdbc",
+        "cluster.name=, Set distributed-supervisor.cluster.name",
+        "min-nodes=1, Remove distributed-supervisor.min-nodes",
+        "supervisors.rooms.min-nodes=majority, Remove distributed-supervisor.supervisors.rooms.min-nodes",
+        "cluster.members[0]=127.0.0.1, Remove distributed-supervisor.cluster.members",
+        "cluster.kubernetes.service-dns=rooms, Remove distributed-supervisor.cluster.kubernetes.service-dns",
+        "cluster.outage-tolerance=8999ms, at least 9s",
+        "cluster.outage-tolerance=120, with its unit",
+        "supervisors.rooms.lease=40500ms, at least 122s",
+        "cluster.outage-tolerance=never, must be 'forever' or a positive time",
+        "cluster.type=databse, databse",
+        "cluster.type= cluster.outage-tolerance=2m, remove distributed-supervisor.cluster.outage-tolerance",
+        "cluster.type=network, remove distributed-supervisor.cluster.lock-directory",
+        "cluster.lock-directory=pom.xml, Name a writable folder"
+    })
+    void contradictionStopsTheStartBeforeAMemberExists(String settings, String advice, CapturedOutput output) {
+        application.withPropertyValues(properties(settings)).run(context -> {
+            assertThat(explanation(context.getStartupFailure())).contains(advice);
+            assertThat(output).doesNotContain("is STARTING");
+        });
+    }
+
+    @Test
+    void emptyValuesContradictNothing() {
+        stores.withConfiguration(AutoConfigurations.of(SupervisorHazelcastAutoConfiguration.class))
+                .withPropertyValues(properties("min-nodes= cluster.members= cluster.outage-tolerance=Forever"))
+                .run(context ->
+                        assertThat(databaseOf(context).toleranceMillis()).isEqualTo(Group.FOREVER));
+    }
+
+    @Test
+    void missingTableNamesItsScript() {
+        stores.run(context -> assertThat(databaseOf(context).toleranceMillis()).isEqualTo(120_000));
+        database.sql().execute("DROP TABLE supervisor_member");
+
+        application
+                .withPropertyValues(properties("store.initialize-schema=never"))
+                .run(context -> assertThat(explanation(context.getStartupFailure()))
+                        .contains("supervisor_member", "store/cluster-h2.sql", "initialize-schema=always"));
+    }
+
+    @Test
+    void doesNotStartWithoutTheDatabase(@TempDir Path empty) {
+        application
+                .withPropertyValues("spring.datasource.url=jdbc:h2:file:" + empty.resolve("none") + ";IFEXISTS=TRUE")
+                .run(context ->
+                        assertThat(explanation(context.getStartupFailure())).contains("cannot be reached"));
+    }
+
+    @Test
+    void tablesLieInTheSchemaOfTheChildren() {
+        stores.run(context -> assertThat(context).hasNotFailed());
+        database.sql().execute("CREATE SCHEMA jobs; CREATE TABLE jobs.child AS SELECT * FROM supervised_child");
+
+        stores.withPropertyValues(properties("store.table=jobs.child"))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(database.sql().queryForList("SELECT * FROM jobs.supervisor_group"))
+                .isEmpty();
+    }
+
+    @Test
+    void childrenUnderTheEarlierNameAreNotLeftSilently(CapturedOutput output) {
+        stores.withPropertyValues(properties("cluster.type=network"))
+                .run(context -> StoreContexts.storeOf(context, "earlier").save(StoreContexts.ann(1)));
+
+        stores.run(context -> assertThat(databaseOf(context).names()).isEmpty());
+
+        assertThat(output).contains("under the cluster name 'earlier'");
+    }
+
+    @Test
+    void otherDataSourceWorksWithAWarning(CapturedOutput output) {
+        JdbcDataSource plain = new JdbcDataSource();
+        plain.setURL(database.url());
+        plain.setUser(database.user());
+
+        stores.withBean(DataSource.class, () -> plain).run(context -> {
+            GroupStore group = databaseOf(context).openGroup();
+            assertThat(group.read()).isEqualTo(Group.NONE);
+            group.close();
+            assertThat(output).contains("The cluster keeps one connection");
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void memberWaitsForMigrationsAndReplacedStoreIsRefused() {
+        String scripts = "classpath:" + Dialect.SCRIPTS + "schema-h2.sql,classpath:" + Dialect.H2.script();
+        application
+                .withConfiguration(AutoConfigurations.of(DataSourceInitializationAutoConfiguration.class))
+                .withPropertyValues(properties("store.initialize-schema=never"))
+                .withPropertyValues("spring.sql.init.schema-locations=" + scripts)
+                .withBean(DistributedSupervisorCustomizer.class, () -> builder -> builder.store(null))
+                .run(context -> assertThat(explanation(context.getStartupFailure()))
+                        .contains("DistributedSupervisorCustomizer has replaced it"));
+    }
+
+    @Test
+    void defaultLockFolderIsPrivateAndNeverALink(@TempDir Path temporary, CapturedOutput output) throws IOException {
+        Path folder = LockDirectory.ofThisUserIn(temporary);
+        assertThat(folder).isEmptyDirectory().hasParentRaw(temporary);
+
+        Files.delete(folder);
+        Files.createSymbolicLink(folder, Files.createDirectory(temporary.resolve("elsewhere")));
+
+        assertThat(LockDirectory.ofThisUserIn(temporary)).isNull();
+        assertThat(output).contains("cluster.lock-directory");
+    }
+
+    @Test
+    void nativeImageKeepsTheScripts() {
+        RuntimeHints hints = new RuntimeHints();
+        new StoreRuntimeHints().registerHints(hints, getClass().getClassLoader());
+
+        for (Dialect dialect : Dialect.values()) {
+            assertThat(getClass().getResource("/" + dialect.script())).isNotNull();
+            assertThat(RuntimeHintsPredicates.resource().forResource(dialect.script()))
+                    .accepts(hints);
+        }
+    }
+}
