@@ -134,7 +134,8 @@ public record TestCertificate(String name, PrivateKey key, X509Certificate certi
     }
 
     private static byte[] time(Instant instant) {
-        String text = DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).format(instant.atZone(ZoneOffset.UTC));
+        String text =
+                DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).format(instant.atZone(ZoneOffset.UTC));
         return der(0x18, text.getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -63,6 +63,16 @@ public final class MemberTls {
     }
 
     /**
+     * Tells whether a member was started by {@link #newMember}.
+     *
+     * @param member a member that runs
+     * @return whether its connections use TLS
+     */
+    public static boolean protects(HazelcastInstance member) {
+        return TlsNode.protects(member);
+    }
+
+    /**
      * Lets a member start as a cluster of its own although other nodes have refused it. Use this only if something else
      * keeps such a member from running the children of the others.
      *

@@ -166,11 +166,18 @@ final class TlsChannels {
             Future<?> unused = timers.schedule(this::close, LINGER_MILLIS, TimeUnit.MILLISECONDS);
         }
 
-        /** Hazelcast is about to close the connection. Probes of the port end like this, so they are not logged. */
+        /**
+         * The socket has ended. Closing it here saves Hazelcast's warning. Probes of the port and refused peers end like
+         * this, so an incoming connection is not logged.
+         */
         void broken() {
-            if (target != null && !channel.isClosed()) {
+            if (established || channel.isClosed()) {
+                return;
+            }
+            if (target != null) {
                 refused(TlsFailure.of(Kind.CLOSED));
             }
+            close();
         }
 
         private void refused(TlsFailure failure) {

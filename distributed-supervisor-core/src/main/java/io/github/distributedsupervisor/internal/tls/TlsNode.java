@@ -72,7 +72,7 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
     }
 
     /** Whether the member was started here. */
-    static boolean protects(HazelcastInstance hazelcast) {
+    public static boolean protects(HazelcastInstance hazelcast) {
         return hazelcast.getUserContext().containsKey(MARK);
     }
 

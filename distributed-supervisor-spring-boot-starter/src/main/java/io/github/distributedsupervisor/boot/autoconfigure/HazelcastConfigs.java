@@ -148,7 +148,8 @@ final class HazelcastConfigs {
         }
         MemberVersion version =
                 MemberVersion.of(BuildInfoProvider.getBuildInfo().getVersion());
-        return name + "-hz" + version.getMajor() + "." + version.getMinor();
+        return name + "-hz" + version.getMajor() + "." + version.getMinor()
+                + (cluster.ssl().bundle() == null ? "" : "-tls");
     }
 
     private static String clusterName(Cluster cluster, @Nullable String applicationName) {

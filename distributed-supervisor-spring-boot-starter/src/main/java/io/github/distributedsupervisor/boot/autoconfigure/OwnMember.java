@@ -3,13 +3,34 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /** Creates the Hazelcast member of an application that has no Hazelcast configuration of its own. */
 final class OwnMember {
 
+    private final ClusterType type;
+    private final @Nullable ClusterTls tls;
+
+    OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles) {
+        this.type = cluster.type();
+        this.tls = ClusterTls.of(cluster, bundles);
+    }
+
     /** Returns when the member has joined. After a failure, it may be called again with the same configuration. */
     HazelcastInstance create(Config config) {
+        if (tls != null) {
+            String name = config.getInstanceName();
+            HazelcastInstance existing = StringUtils.hasText(name) ? Hazelcast.getHazelcastInstanceByName(name) : null;
+            return existing != null ? existing : tls.newMember(config);
+        }
+        return type == ClusterType.DATABASE ? plain(config) : PlainBesideTls.watch(config, () -> plain(config));
+    }
+
+    private static HazelcastInstance plain(Config config) {
         return StringUtils.hasText(config.getInstanceName())
                 ? Hazelcast.getOrCreateHazelcastInstance(config)
                 : Hazelcast.newHazelcastInstance(config);

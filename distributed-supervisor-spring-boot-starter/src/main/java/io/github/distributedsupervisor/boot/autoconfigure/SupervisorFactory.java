@@ -89,6 +89,7 @@ class SupervisorFactory {
     private DistributedSupervisor create(String name, SupervisorProperties properties) {
         ChildStores stores = stores(); // first, so that a node whose database is down does not join the cluster
         HazelcastInstance hazelcast = HazelcastMember.require(onlyHazelcast());
+        ClusterTls.requireInstalled(first.cluster(), hazelcast);
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast);
         try {
             configure(builder.name(name), properties);

@@ -19,6 +19,7 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfigurati
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigResourceCondition;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConnectionDetails;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -61,8 +62,13 @@ class SupervisorHazelcastAutoConfiguration {
     }
 
     @Bean
-    OwnMember supervisorOwnMember() {
-        return new OwnMember();
+    OwnMember supervisorOwnMember(SupervisorProperties properties, ObjectProvider<SslBundles> bundles) {
+        return new OwnMember(properties.cluster(), bundles);
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor supervisorTlsCheck(Environment environment) {
+        return beanFactory -> ClusterTls.requireOwnConfig(beanFactory, environment);
     }
 
     @Bean

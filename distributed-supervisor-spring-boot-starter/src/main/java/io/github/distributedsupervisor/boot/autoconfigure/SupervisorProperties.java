@@ -321,6 +321,7 @@ record SupervisorProperties(
      *     that this one has died, and takes over within seconds. By default a folder of this user in java.io.tmpdir.
      *     Never use a folder that is copied or that other machines share.
      * @param kubernetes Discovery of other members in Kubernetes.
+     * @param ssl Mutual TLS between the members.
      */
     record Cluster(
             @DefaultValue("network") ClusterType type,
@@ -331,7 +332,8 @@ record SupervisorProperties(
             @DefaultValue("15s") Duration heartbeatTimeout,
             @DefaultValue("2m") String outageTolerance,
             @Nullable String lockDirectory,
-            @DefaultValue Kubernetes kubernetes) {
+            @DefaultValue Kubernetes kubernetes,
+            @DefaultValue Ssl ssl) {
 
         static final int LAST_PORT = 65_535;
 
@@ -354,5 +356,13 @@ record SupervisorProperties(
          *     addresses.
          */
         record Kubernetes(@Nullable String serviceDns) {}
+
+        /**
+         * Mutual TLS between the members.
+         *
+         * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, all connections
+         *     between members use TLS 1.3, and only nodes with a certificate that the bundle trusts can join.
+         */
+        record Ssl(@Nullable String bundle) {}
     }
 }

@@ -29,7 +29,8 @@ class HazelcastConfigsTest {
                 Duration.ofSeconds(15),
                 "2m",
                 null,
-                new Cluster.Kubernetes(null));
+                new Cluster.Kubernetes(null),
+                new Cluster.Ssl(null));
     }
 
     private static Cluster bound(Map<String, String> properties) {

@@ -1,0 +1,216 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.MemberTls;
+import io.github.distributedsupervisor.TestCertificate;
+import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+
+@ExtendWith(OutputCaptureExtension.class)
+class ClusterTlsTest {
+
+    private static final String BUNDLE = "distributed-supervisor.cluster.ssl.bundle=members";
+    private static final String PEM = "spring.ssl.bundle.pem.members.";
+
+    private final String cluster = UUID.randomUUID().toString();
+    private final TestCertificate ours = TestCertificate.authority("ours");
+    private final TestCertificate theirs = TestCertificate.authority("theirs");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    @Tag("slow")
+    void nodesWithPemFilesAndWithAKeyStoreAreOneCluster() throws Exception {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("members", ours.key(), "secret".toCharArray(), new Certificate[] {ours.certificate()});
+        Path file = folder.resolve("members.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, "secret".toCharArray());
+        }
+        String[] keyStore = Stream.of("keystore", "truststore")
+                .map(part -> "spring.ssl.bundle.jks.members." + part)
+                .flatMap(part -> Stream.of(part + ".location=" + file.toUri(), part + ".password=secret"))
+                .toArray(String[]::new);
+
+        pem(node(), ours.issue("first"), ours)
+                .run(first -> node(first)
+                        .withPropertyValues(BUNDLE)
+                        .withPropertyValues(keyStore)
+                        .run(second -> {
+                            assertThat(MemberTls.protects(second.getBean(HazelcastInstance.class)))
+                                    .isTrue();
+                            awaitNodes(first, 2);
+                        }));
+    }
+
+    @Test
+    void bundleWithoutTrustMaterialFailsTheStart() throws Exception {
+        node().withPropertyValues(
+                        BUNDLE,
+                        PEM + "keystore.certificate=" + ours.certificatePem(),
+                        PEM + "keystore.private-key=" + ours.keyPem())
+                .run(context -> assertFailed(context, "has no trust material of its own"));
+    }
+
+    @Test
+    void unknownBundleFailsTheStart() {
+        node().withPropertyValues(BUNDLE).run(context -> assertFailed(context, "no such SSL bundle"));
+    }
+
+    @Test
+    void expiredCertificateFailsTheStart() throws Exception {
+        pem(node(), ours.issueExpired("old"), ours).run(context -> assertFailed(context, "'members' cannot be used"));
+    }
+
+    @Test
+    void ownInstanceOrConfigurationFailsTheStartBeforeAPortIsOpened() throws Exception {
+        for (Class<?> type : List.of(HazelcastInstance.class, Config.class)) {
+            pem(node(), ours, ours)
+                    .withBean(type, () -> {
+                        throw new AssertionError("the bean was created");
+                    })
+                    .run(context -> assertFailed(context, "cannot install TLS"));
+        }
+    }
+
+    @Test
+    void memberFromElsewhereFailsTheStart() throws Exception {
+        BeanFactoryPostProcessor replacement = beans -> {
+            BeanDefinitionRegistry registry = (BeanDefinitionRegistry) beans;
+            RootBeanDefinition plain = new RootBeanDefinition(
+                    HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(beans.getBean(Config.class)));
+            plain.setDestroyMethodName("shutdown");
+            registry.removeBeanDefinition("hazelcastInstance");
+            registry.registerBeanDefinition("hazelcastInstance", plain);
+        };
+
+        pem(node(), ours, ours)
+                .withBean(BeanFactoryPostProcessor.class, () -> replacement)
+                .run(context -> assertFailed(context, "cannot install TLS"));
+    }
+
+    @Test
+    @Tag("slow")
+    void refusedNodeDoesNotStart() throws Exception {
+        pem(node(), ours, ours).run(running -> {
+            pem(node(running), theirs, theirs)
+                    .run(stranger -> assertFailed(stranger, "does not trust the certificate of the peer"));
+            node(running).run(plain -> assertFailed(plain, "uses TLS and this one does not"));
+
+            awaitNodes(running, 1);
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void reloadedBundleAppliesToNewConnectionsUnlessItIsBroken(CapturedOutput output) throws Exception {
+        Path trusted = Files.writeString(folder.resolve("ca.crt"), ours.certificatePem());
+
+        node().withPropertyValues(
+                        BUNDLE,
+                        "spring.ssl.bundle.watch.file.quiet-period=100ms",
+                        PEM + "reload-on-update=true",
+                        PEM + "keystore.certificate="
+                                + Files.writeString(folder.resolve("tls.crt"), ours.certificatePem()),
+                        PEM + "keystore.private-key=" + Files.writeString(folder.resolve("tls.key"), ours.keyPem()),
+                        PEM + "truststore.certificate=" + trusted)
+                .run(running -> {
+                    ApplicationContextRunner newcomer = pem(node(running), theirs, ours, theirs);
+                    newcomer.run(early -> assertFailed(early, "has refused this node"));
+
+                    Files.writeString(trusted, ours.certificatePem() + theirs.certificatePem());
+                    await().until(() -> output.getAll().contains("use the reloaded SSL bundle"));
+                    Files.writeString(trusted, theirs.certificatePem());
+                    await().until(() -> output.getAll().contains("keeps its earlier certificates"));
+
+                    newcomer.run(late -> awaitNodes(running, 2));
+                });
+    }
+
+    @Test
+    void onlyTheDatabaseModeTellsTlsInTheNameOfHazelcastsCluster() {
+        assertThat(hazelcastName(Map.of("name", "rooms", "type", "database", "ssl.bundle", "members")))
+                .isEqualTo(hazelcastName(Map.of("name", "rooms", "type", "database")) + "-tls");
+        // it is the key of the stored children
+        assertThat(hazelcastName(Map.of("name", "rooms", "ssl.bundle", "members")))
+                .isEqualTo("rooms");
+    }
+
+    private static String hazelcastName(Map<String, String> properties) {
+        Cluster bound = new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", Cluster.class);
+        return HazelcastConfigs.ownConfig(bound, null, null).getClusterName();
+    }
+
+    /** A node that looks for these others only. */
+    private ApplicationContextRunner node(ApplicationContext... others) {
+        List<String> members = Stream.of(others)
+                .map(other -> other.getBean(HazelcastInstance.class).getCluster())
+                .map(other -> "127.0.0.1:" + other.getLocalMember().getAddress().getPort())
+                .toList();
+        HazelcastConfigCustomizer search =
+                config -> config.getNetworkConfig().getJoin().getTcpIpConfig().setMembers(members);
+        return SupervisorRunner.create(SslAutoConfiguration.class)
+                .withPropertyValues("distributed-supervisor.cluster.name=" + cluster)
+                .withBean(HazelcastConfigCustomizer.class, () -> search);
+    }
+
+    private static ApplicationContextRunner pem(
+            ApplicationContextRunner node, TestCertificate own, TestCertificate... authorities)
+            throws GeneralSecurityException {
+        StringBuilder trusted = new StringBuilder();
+        for (TestCertificate authority : authorities) {
+            trusted.append(authority.certificatePem());
+        }
+        return node.withPropertyValues(
+                BUNDLE,
+                PEM + "keystore.certificate=" + own.certificatePem(),
+                PEM + "keystore.private-key=" + own.keyPem(),
+                PEM + "truststore.certificate=" + trusted);
+    }
+
+    private static void awaitNodes(ApplicationContext context, int count) {
+        await().until(() -> context.getBean(DistributedSupervisor.class).nodes().size() == count);
+    }
+
+    /** The failure analyzer shows the first exception of this type. */
+    private static void assertFailed(AssertableApplicationContext context, String why) {
+        assertThat(Stream.iterate(context.getStartupFailure(), each -> each != null, Throwable::getCause))
+                .filteredOn(InvalidSupervisorSetupException.class::isInstance)
+                .first()
+                .asString()
+                .contains(why);
+    }
+}
