@@ -63,7 +63,7 @@ public final class RemoteCallBenchmark {
                 Figures.ratio(calls, raws));
     }
 
-    private static List<String> remoteChildren(DistributedSupervisor supervisor) throws InterruptedException {
+    static List<String> remoteChildren(DistributedSupervisor supervisor) throws InterruptedException {
         List<String> names = new ArrayList<>();
         for (int i = 0; names.size() < CHILDREN; i++) {
             String name = "echo-" + i;

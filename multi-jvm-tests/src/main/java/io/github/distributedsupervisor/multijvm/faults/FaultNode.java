@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
@@ -38,7 +37,7 @@ final class FaultNode {
         FaultPoints points = new FaultPoints(options.directory());
         WitnessFile file = new WitnessFile(options.directory().resolve(id + WitnessLog.SUFFIX));
         NodeServices services = new NodeServices(options, file, points, writes);
-        this.hazelcast = Hazelcast.newHazelcastInstance(FastProfile.hazelcast(options));
+        this.hazelcast = FaultTls.newMember(FastProfile.hazelcast(options));
         DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
                 .nodeName(options.node())
                 .messagePackage(CounterChild.class.getPackageName())

@@ -153,6 +153,7 @@ final class FaultCluster implements AutoCloseable {
                 "-Djava.net.preferIPv4Stack=true",
                 "-Dwitness.log=" + System.getProperty("witness.log", "INFO"),
                 "-Dwitness.hazelcast.log=" + System.getProperty("witness.hazelcast.log", "WARN")));
+        command.addAll(FaultTls.arguments(directory));
         command.addAll(optionsOf(index).asArguments());
         command.addAll(List.of("-cp", classPath, FaultNode.class.getName()));
         nodes[index] = NodeProcess.launch("node-" + index, command, directory);
