@@ -123,7 +123,7 @@ public class NodeParts {
         this.keeper = new LeaseKeeper(
                 context,
                 relay,
-                new LeaseKeeper.Children(stopChildren, letChildrenRun, () -> host.count() == 0, loop::wake),
+                new LeaseKeeper.Children(stopChildren, letChildrenRun, () -> host.count() == 0, host::onlyAbandonedLeft, loop::wake),
                 leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         runner.wakes(loop);

@@ -65,8 +65,7 @@ public final class SplitMerge implements LifecycleListener {
         switch (event.getState()) {
             case MERGING -> {
                 suspend();
-                await(stopChildren());
-                keeper.policy.beforeMerge();
+                await(CompletableFuture.allOf(stopChildren(), keeper.policy.beforeMerge()));
             }
             case MERGED, MERGE_FAILED -> goOn();
             default -> {}
@@ -97,7 +96,7 @@ public final class SplitMerge implements LifecycleListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("{} children have not stopped yet; the merge of the cluster goes on", host.count());
+            LOG.warn("this node is not ready to merge, with {} children left; the merge of the cluster goes on", host.count());
         }
     }
 

@@ -31,7 +31,7 @@ public record NodeRole(
     public enum Kind {
         /** The node is listed, and it runs and starts children. */
         ACTIVE,
-        /** The node is listed and runs its children, but starts no others until those of a lost node have stopped. */
+        /** The node is listed and runs its children, but starts no others yet, usually because a node was lost. */
         WAITING,
         /** The node is listed, but has stopped its children, because neither the database nor all others confirm it. */
         CUT_OFF,

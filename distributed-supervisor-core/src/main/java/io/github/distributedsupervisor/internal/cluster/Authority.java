@@ -91,6 +91,11 @@ public abstract class Authority {
         return true;
     }
 
+    /** Whether other nodes must decide for this one, which then appears as {@link NodeState#HANGING}. */
+    public boolean isHindered() {
+        return false;
+    }
+
     // ---- leases of other nodes
 
     /**
@@ -253,6 +258,11 @@ public abstract class Authority {
     /** The lowest incarnation of a child that is created or claimed at this time, in epoch millis. */
     public long lowestIncarnation(long now) {
         return now;
+    }
+
+    /** Whether a tombstone that has expired may be deleted. */
+    public boolean mayForget(ChildRecord tombstone) {
+        return true;
     }
 
     // ---- operators

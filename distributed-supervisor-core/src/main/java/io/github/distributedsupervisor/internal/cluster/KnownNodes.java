@@ -79,7 +79,7 @@ final class KnownNodes {
         if (!guard.isAdmitted()) {
             return NodeState.ABSENT;
         }
-        return state == NodeState.READY && hangs.getAsBoolean() ? NodeState.HANGING : state;
+        return state == NodeState.READY && (hangs.getAsBoolean() || guard.isHindered()) ? NodeState.HANGING : state;
     }
 
     void hangsWhen(BooleanSupplier newHangs) {

@@ -55,10 +55,11 @@ public final class LeaseKeeper {
      *
      * @param stop stops them, because other nodes may run them
      * @param letRun lets them run, again or for the first time
-     * @param areGone tells whether none runs here; any thread
+     * @param areGone tells whether none is here; any thread
+     * @param areStopped the same, except for those that ignore their interruption
      * @param reconcile starts a pass over the records
      */
-    public record Children(Runnable stop, Runnable letRun, BooleanSupplier areGone, Runnable reconcile) {}
+    public record Children(Runnable stop, Runnable letRun, BooleanSupplier areGone, BooleanSupplier areStopped, Runnable reconcile) {}
 
     /** @param thread used only by this class and the relay */
     public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, ScheduledExecutorService thread) {
@@ -69,7 +70,7 @@ public final class LeaseKeeper {
         this.onHeld = children.letRun();
         this.thread = thread;
         this.policy = context.guard()
-                .policy(new LeasePolicy.Parts(context, this, relay, children.areGone(), children.reconcile()));
+                .policy(new LeasePolicy.Parts(context, this, relay, children));
         this.gracePeriod = new GracePeriod(policy.patienceMillis());
     }
 
@@ -90,9 +91,9 @@ public final class LeaseKeeper {
 
     /** Asks for a lease again, in the cluster to which this node belongs now. */
     public void resume() {
+        policy.moved();
         failConfirmations(new TimeoutException("this node has joined another cluster"));
         suspended = false;
-        policy.moved();
         turnNow();
     }
 

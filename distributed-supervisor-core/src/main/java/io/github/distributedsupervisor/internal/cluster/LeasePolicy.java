@@ -19,14 +19,8 @@ public abstract class LeasePolicy {
     protected final LeaseKeeper keeper;
     protected final Lease lease;
 
-    /**
-     * The dependencies of a policy.
-     *
-     * @param childless tells whether this node runs no children
-     * @param wake starts a pass over the records
-     */
-    public record Parts(
-            NodeContext context, LeaseKeeper keeper, LeaseRelay relay, BooleanSupplier childless, Runnable wake) {}
+    /** The dependencies of a policy. */
+    public record Parts(NodeContext context, LeaseKeeper keeper, LeaseRelay relay, LeaseKeeper.Children children) {}
 
     protected LeasePolicy(Parts parts) {
         this.context = parts.context();
@@ -54,8 +48,10 @@ public abstract class LeasePolicy {
     /** Called when there is a lease again. */
     protected void recovered() {}
 
-    /** Called before this node joins another cluster, while that waits. May block. Any thread. */
-    public void beforeMerge() {}
+    /** Called before this node joins another cluster, which waits a moment for the result. Any thread. */
+    public CompletableFuture<?> beforeMerge() {
+        return CompletableFuture.completedFuture(true);
+    }
 
     /** Called when this node has joined another cluster. Any thread. */
     protected abstract void moved();

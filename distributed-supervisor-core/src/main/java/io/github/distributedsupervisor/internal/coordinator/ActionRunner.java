@@ -189,7 +189,7 @@ public final class ActionRunner {
             coordinator.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
             claims.remove(remove.record());
-        } else if (action instanceof Action.Forget forget) {
+        } else if (action instanceof Action.Forget forget && guard.mayForget(forget.record())) {
             context.registry().purge(forget.record());
         }
     }

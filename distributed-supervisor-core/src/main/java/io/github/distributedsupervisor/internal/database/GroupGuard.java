@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.database;
 
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
@@ -57,6 +58,8 @@ public class GroupGuard extends Authority {
     private long waitUntilMillis;
     private boolean allHeard;
     private boolean takesChildren;
+    private boolean resting;
+    private volatile @Nullable String comparisonProblem;
     private boolean wantsToBeListed;
     private volatile boolean admitted;
     private volatile BooleanSupplier childless = () -> true;
@@ -97,7 +100,7 @@ public class GroupGuard extends Authority {
     @Override
     protected LeasePolicy policy(LeasePolicy.Parts parts) {
         GroupLeases policy = new GroupLeases(parts, this);
-        childless = parts.childless();
+        childless = parts.children().areStopped();
         onChange = policy::changed;
         return policy;
     }
@@ -111,7 +114,7 @@ public class GroupGuard extends Authority {
                 row,
                 proposal,
                 wantsToBeListed && !row.lists(setup.id()) && childless.getAsBoolean(),
-                takesChildren,
+                takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
                 setup.toleranceMillis());
@@ -120,6 +123,11 @@ public class GroupGuard extends Authority {
     synchronized void wants(boolean listed, boolean children) {
         wantsToBeListed = listed;
         takesChildren = children;
+    }
+
+    /** A node that an operator has drained must not win a split against one that runs children. */
+    synchronized void rests(boolean isResting) {
+        resting = isResting;
     }
 
     /** Learns a row, from the database or from another node. Ignores one that is not newer. */
@@ -133,7 +141,7 @@ public class GroupGuard extends Authority {
             }
             row = newer;
             proposal = null;
-            waitUntilMillis = Math.max(waitUntilMillis, time.millis() + newer.waitMillis());
+            waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
             resignIfUnlisted();
         }
         onChange.run();
@@ -173,7 +181,13 @@ public class GroupGuard extends Authority {
 
     @Override
     public long lowestIncarnation(long now) {
-        return rules.firstIncarnation(term());
+        return rules.lowestIncarnation(term(), now);
+    }
+
+    /** Only then does the next child with its name get a higher incarnation. */
+    @Override
+    public boolean mayForget(ChildRecord tombstone) {
+        return tombstone.incarnation() < rules.lowestIncarnation(term(), 0);
     }
 
     // ---- the other nodes
@@ -276,6 +290,25 @@ public class GroupGuard extends Authority {
     @Override
     public boolean isAdmitted() {
         return admitted;
+    }
+
+    @Override
+    public boolean isHindered() {
+        return comparisonProblem != null;
+    }
+
+    /** Why the last comparison with the store has failed; null when it has not. */
+    @Nullable
+    String comparisonProblem() {
+        return comparisonProblem;
+    }
+
+    void comparisonEnded(@Nullable String problem) {
+        comparisonProblem = problem;
+    }
+
+    synchronized void gridWasCleared() {
+        trust.doubt();
     }
 
     /** Begins a comparison with the store if one is needed and possible. The result ends it. */

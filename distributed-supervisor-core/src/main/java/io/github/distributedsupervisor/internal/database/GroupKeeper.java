@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.database;
 
+import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
@@ -56,6 +57,9 @@ final class GroupKeeper {
     private boolean taking;
 
     private volatile boolean started;
+    /** False for a node that only calls children, or has handed off its own for good. */
+    private volatile boolean works;
+
     private volatile boolean closes;
     private volatile boolean closed;
 
@@ -76,13 +80,14 @@ final class GroupKeeper {
         this.database = context.threads().ownThread("database");
         this.records = new RecordCheck(context, guard, () -> {
             wake();
-            parts.wake().run();
+            parts.children().reconcile().run();
         });
     }
 
     void start(boolean takesChildren) {
         database.execute(() -> {
             successors.begin(guard.setup.id());
+            works = takesChildren;
             guard.wants(true, takesChildren);
             started = true;
             thread.scheduleWithFixedDelay(this::turn, 0, periodMillis, TimeUnit.MILLISECONDS);
@@ -107,17 +112,18 @@ final class GroupKeeper {
 
     /** Completes when the list does not name this node; at once if it stays. Any thread. */
     CompletableFuture<Boolean> retire(boolean forGood) {
+        works = false;
         guard.wants(false, false);
         closes = forGood;
         wake();
-        return forGood && started && parts.childless().getAsBoolean()
+        return forGood && started && parts.children().areGone().getAsBoolean()
                 ? unlisted
                 : CompletableFuture.completedFuture(false);
     }
 
     boolean hasResigned() {
         Standing self = guard.standing();
-        return !self.takesChildren() && !self.isListed() && parts.childless().getAsBoolean();
+        return !works && !self.isListed() && parts.children().areGone().getAsBoolean();
     }
 
     /** Any thread. */
@@ -138,6 +144,7 @@ final class GroupKeeper {
             if (guard.memberRuns()) {
                 context.directory().askNewMembers();
                 context.directory().electorate();
+                guard.rests(context.directory().state() == NodeState.RESTING);
                 announce();
                 records.check(!parts.keeper().isSuspended());
             }
@@ -164,7 +171,7 @@ final class GroupKeeper {
             context.directory().exchange();
         }
         if (!announced.equals(before)) {
-            parts.wake().run();
+            parts.children().reconcile().run();
         }
     }
 
@@ -227,7 +234,7 @@ final class GroupKeeper {
                 : changes.proposal(
                         self,
                         guard.members(),
-                        mayLeave(self),
+                        mayLeave(),
                         closes,
                         context.time().millis());
         if (nodes != null) {
@@ -235,15 +242,15 @@ final class GroupKeeper {
         }
     }
 
-    private boolean mayLeave(Standing self) {
-        return !self.takesChildren()
-                && parts.childless().getAsBoolean()
+    private boolean mayLeave() {
+        return !works
+                && parts.children().areGone().getAsBoolean()
                 && (closes || context.registry().storeReport().unsaved() == 0);
     }
 
     /** The Hazelcast member has ended. Lets a standby take over as soon as the children have stopped. */
     private void resignWithoutMember(Standing self) {
-        if (parts.childless().getAsBoolean() && self.proposal() == null) {
+        if (parts.children().areGone().getAsBoolean() && self.proposal() == null) {
             Set<String> others = new TreeSet<>(self.row().nodes());
             others.remove(self.id());
             propose(self, others);

@@ -92,8 +92,8 @@ final class GroupLeases extends LeasePolicy {
     }
 
     @Override
-    public void beforeMerge() {
-        group.records.clearIfTooOld();
+    public CompletableFuture<?> beforeMerge() {
+        return group.records.beforeMerge();
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.internal.database;
 
+import java.util.concurrent.CompletableFuture;
+import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.records.StoreCalls;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
@@ -24,17 +28,21 @@ final class RecordCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordCheck.class);
 
-    /** Much shorter than the life of a tombstone. */
+    /** For a standby; much shorter than the life of a tombstone. */
     private static final Duration OLDEST = Duration.ofMinutes(10);
+    /** For a node without a lease that cannot find out whether it was dropped; still shorter than that life. */
+    private static final Duration OLDEST_IN_DOUBT = Duration.ofMinutes(45);
+
+    private static final int MOST_FAILURES = 3;
 
     private final NodeContext context;
     private final GroupGuard guard;
     private final Runnable onDone;
-    /** Lasts for as long as the records in the grid count as recent. */
     private final Lease recent;
-
+    private final Lease recentInDoubt;
     private final AtomicBoolean underWay = new AtomicBoolean();
-    private volatile boolean failed;
+    /** Only the task that is under way uses it. */
+    private int failures;
 
     /** @param onDone runs after each successful comparison or clearing, on any thread */
     RecordCheck(NodeContext context, GroupGuard guard, Runnable onDone) {
@@ -42,31 +50,50 @@ final class RecordCheck {
         this.guard = guard;
         this.onDone = onDone;
         this.recent = guard.lease().another(OLDEST);
+        this.recentInDoubt = guard.lease().another(OLDEST_IN_DOUBT);
+        gridIsRecent();
+    }
+
+    private void gridIsRecent() {
         recent.renew(recent.now());
+        recentInDoubt.renew(recent.now());
     }
 
     /** @param atRest false while this node joins another cluster */
     void check(boolean atRest) {
-        boolean listed = guard.standing().isListed();
-        if (listed ? guard.holds() : guard.isWithActiveNode()) {
-            recent.renew(recent.now());
+        if (guard.standing().isListed() ? !guard.lease().isOver() : guard.isWithActiveNode()) {
+            gridIsRecent();
         }
         if (!atRest || underWay.get()) {
             return;
         }
-        Consumer<Set<String>> compared =
-                guard.beginComparison(context.directory().members());
+        Consumer<Set<String>> compared = guard.beginComparison(context.directory().members());
         if (compared != null) {
-            run(() -> {
-                int copied = context.registry().compareWithStore(ownPartitionsFirst());
-                if (copied > 0) {
-                    LOG.info("{} records of children restored from the store", copied);
-                }
-                compared.accept(context.directory().members());
-                return true;
-            });
+            run(() -> compare(compared));
         } else if (isTooOld()) {
-            run(this::clearIfTooOld);
+            run(() -> isTooOld() && clear());
+        }
+    }
+
+    private boolean compare(Consumer<Set<String>> compared) throws InterruptedException {
+        try {
+            int copied = context.registry().compareWithStore(ownPartitionsFirst());
+            if (copied > 0) {
+                LOG.info("{} records of children restored from the store", copied);
+            }
+            failures = 0;
+            guard.comparisonEnded(null);
+            compared.accept(context.directory().members());
+            return true;
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            // a single failure of the grid only means that another member was lost
+            if (e instanceof RecordStoreException || ++failures >= MOST_FAILURES) {
+                guard.comparisonEnded(StoreCalls.explain(e));
+            }
+            LOG.debug("cannot compare the records with the store", e);
+            return false;
         }
     }
 
@@ -79,22 +106,32 @@ final class RecordCheck {
         return List.copyOf(keys);
     }
 
-    /** Whether this is a standby whose grid must be cleared. Any thread. */
+    /** Whether the grid must be cleared, because the children run in another cluster or may do so. Any thread. */
     boolean isTooOld() {
         Standing self = guard.standing();
-        return recent.isOver()
-                && !self.isListed()
-                && guard.missing().equals(self.row().nodes());
+        Set<String> missing = guard.missing();
+        return guard.members().allHeard()
+                && (self.isListed()
+                        ? recentInDoubt.isOver() && !missing.isEmpty()
+                        : recent.isOver() && missing.equals(self.row().nodes()));
     }
 
-    /** Returns whether it has cleared the grid. Blocks. */
-    boolean clearIfTooOld() {
-        boolean tooOld = isTooOld();
-        if (tooOld) {
-            context.registry().clearGrid();
-            recent.renew(recent.now());
+    /** Clears the grid if it is too old to be merged into another one. Any thread. */
+    CompletableFuture<Boolean> beforeMerge() {
+        try {
+            return isTooOld() || recentInDoubt.isOver()
+                    ? CompletableFuture.supplyAsync(this::clear, context.threads().store())
+                    : CompletableFuture.completedFuture(false);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(e);
         }
-        return tooOld;
+    }
+
+    private boolean clear() {
+        context.registry().clearGrid();
+        guard.gridWasCleared();
+        gridIsRecent();
+        return true;
     }
 
     private void run(Callable<Boolean> task) {
@@ -111,15 +148,10 @@ final class RecordCheck {
         boolean done = false;
         try {
             done = task.call();
-            failed = false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (Throwable e) { // an error too, because the attempt must be repeated
-            if (!failed) {
-                LOG.warn("no children start until the records are compared with the store: {}", e.toString());
-            }
-            failed = true;
-            LOG.debug("cannot compare the records with the store", e);
+        } catch (Throwable e) { // an error too, because the next turn must try again
+            FatalError.survived(LOG, "checking the records of the grid", e);
         } finally {
             underWay.set(false);
         }

@@ -113,6 +113,10 @@ final class Roles {
         if (guard.lease().isOver()) {
             return role(NodeRole.Kind.CUT_OFF, self, null, "runs no children now: " + whyCutOff());
         }
+        String problem = guard.comparisonProblem();
+        if (problem != null) {
+            return role(NodeRole.Kind.WAITING, self, null, "runs its children, but starts no others until it can read the stored records: " + problem);
+        }
         if (wait > 0) {
             return role(
                     NodeRole.Kind.WAITING,
@@ -141,7 +145,8 @@ final class Roles {
     private NodeRole standby(Standing self) {
         Watched watch = watched;
         if (self.isListed()) {
-            return standby(self, null, "it is listed, and becomes active when it has read the stored records");
+            String problem = guard.comparisonProblem();
+            return standby(self, null, "it is listed, and becomes active when it has read the stored records" + (problem == null ? "" : ". That fails: " + problem));
         }
         if (!self.takesChildren()) {
             return standby(self, null, "it takes no children, or has not started yet");
@@ -158,7 +163,9 @@ final class Roles {
                             + " lost nodes (acceptLostNodes, also in the console)");
         }
         if (self.row().nodes().isEmpty() || !guard.missing().equals(self.row().nodes())) {
-            return standby(self, null, "it is about to be listed as active");
+            return standby(self, null, self.row().nodes().isEmpty()
+                    ? "it is about to be listed as active"
+                    : "the database lists " + addresses(self.row().nodes()) + " as active, and it asks them to add it");
         }
         long needed = watch == null || watch.term() != self.row().term()
                 ? self.row().toleranceMillis()

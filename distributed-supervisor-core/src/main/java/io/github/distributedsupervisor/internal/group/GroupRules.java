@@ -115,8 +115,12 @@ public class GroupRules {
                 .orElse(0);
     }
 
-    /** The lowest incarnation of a child that is created or claimed in this term. */
-    public long firstIncarnation(long term) {
-        return term * INCARNATIONS_PER_TERM;
+    /**
+     * The lowest incarnation of a child that is created or claimed in this term. It also grows with the time, in case
+     * somebody has removed the tombstone of an earlier child from the grid.
+     */
+    public long lowestIncarnation(long term, long epochMillis) {
+        long age = Math.max(0, epochMillis - term * 1_000);
+        return term * INCARNATIONS_PER_TERM + Math.min(age, INCARNATIONS_PER_TERM / 2);
     }
 }

@@ -31,13 +31,13 @@ public final class LockFiles implements Successors {
     private static final Duration KEPT = Duration.ofDays(7);
 
     /**
-     * The files that this process has locked, by name. They are never opened a second time, because closing any channel
+     * The files that this process has locked, by their real paths. They are never opened a second time, because closing any channel
      * of a file can free all locks that the process has on it.
      */
-    private static final Map<String, FileChannel> LOCKED = new ConcurrentHashMap<>();
+    private static final Map<Path, FileChannel> LOCKED = new ConcurrentHashMap<>();
 
     private final Path directory;
-    private @Nullable String own;
+    private @Nullable Path own;
 
     public LockFiles(Path directory) {
         this.directory = directory;
@@ -49,12 +49,12 @@ public final class LockFiles implements Successors {
 
     @Override
     public void begin(String self) {
-        String name = nameOf(self);
-        own = name;
         try {
             Files.createDirectories(directory);
-            FileChannel channel = FileChannel.open(directory.resolve(name), CREATE_NEW, WRITE);
-            LOCKED.put(name, channel);
+            Path file = directory.toRealPath().resolve(nameOf(self));
+            own = file;
+            FileChannel channel = FileChannel.open(file, CREATE_NEW, WRITE);
+            LOCKED.put(file, channel);
             channel.lock();
         } catch (IOException | RuntimeException e) {
             end(false);
@@ -94,7 +94,8 @@ public final class LockFiles implements Successors {
         }
         synchronized (LOCKED) {
             try {
-                return !LOCKED.containsKey(name) && canLock(name);
+                Path file = directory.toRealPath().resolve(name);
+                return !LOCKED.containsKey(file) && canLock(file);
             } catch (NoSuchFileException e) {
                 return false; // a node of another machine
             } catch (IOException e) {
@@ -104,15 +105,15 @@ public final class LockFiles implements Successors {
         }
     }
 
-    private boolean canLock(String name) throws IOException {
-        FileChannel channel = FileChannel.open(directory.resolve(name), WRITE, LinkOption.NOFOLLOW_LINKS);
+    private static boolean canLock(Path file) throws IOException {
+        FileChannel channel = FileChannel.open(file, WRITE, LinkOption.NOFOLLOW_LINKS);
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
-            LOCKED.put(name, channel); // a copy of this class in another class loader has the lock
+            LOCKED.put(file, channel); // a copy of this class in another class loader has the lock
             return false;
         } finally {
-            if (!LOCKED.containsKey(name)) {
+            if (!LOCKED.containsKey(file)) {
                 channel.close();
             }
         }
@@ -120,17 +121,17 @@ public final class LockFiles implements Successors {
 
     @Override
     public void end(boolean listed) {
-        String name = own;
-        if (name == null) {
+        Path file = own;
+        if (file == null) {
             return;
         }
         synchronized (LOCKED) {
-            try (FileChannel locked = LOCKED.remove(name)) {
+            try (FileChannel locked = LOCKED.remove(file)) {
                 if (locked != null && !listed) {
-                    Files.deleteIfExists(directory.resolve(name));
+                    Files.deleteIfExists(file);
                 }
             } catch (IOException e) {
-                LOG.debug("cannot delete {} in {}", name, directory, e);
+                LOG.debug("cannot delete {}", file, e);
             }
         }
     }

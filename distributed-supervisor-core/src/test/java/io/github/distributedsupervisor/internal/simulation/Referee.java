@@ -243,6 +243,9 @@ final class Referee {
     }
 
     void terminated(String name) {
+        if (hasTwoSides() && name.equals(SimulatedClients.IN_TURN)) {
+            return; // the other side may have started another child with this name
+        }
         mustNotRun.add(name);
         if (simulation.database != null && simulation.database.hasTombstone(name)) {
             storedEnds.add(name);
@@ -252,6 +255,9 @@ final class Referee {
     /** Called when a cluster has no copy of a partition, or only an outdated one. */
     void mayHaveLost(int partition) {
         partitionsLost.add(partition);
+        if (simulation.mode == Mode.NO_QUORUM) { // a checkpoint does not insist on its backups then
+            copiesLost.add(partition);
+        }
     }
 
     /** Called when a cluster that may run children has no copy of a partition. */

@@ -40,7 +40,7 @@ final class SimulatedClients {
     /** A temporary child, which ends when its work is done. */
     static final String JOB = "child-7";
 
-    private static final String IN_TURN = "child-8";
+    static final String IN_TURN = "child-8";
 
     private static final long ASLEEP_AFTER = 1_500;
     private static final PlannedRun BEAT =

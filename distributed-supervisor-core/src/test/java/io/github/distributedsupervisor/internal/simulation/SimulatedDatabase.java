@@ -130,7 +130,7 @@ final class SimulatedDatabase {
 
         @Override
         public boolean hasChildren() {
-            return execute(() -> !children.names().isEmpty());
+            return execute(() -> !children.all().isEmpty());
         }
 
         @Override

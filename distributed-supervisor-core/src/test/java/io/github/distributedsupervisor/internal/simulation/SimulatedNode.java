@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -351,6 +352,11 @@ final class SimulatedNode {
 
     boolean isReady() {
         return awake() && directory.state() == NodeState.READY;
+    }
+
+    /** Whether it is ready and waits for no lost node. */
+    boolean isActive() {
+        return isReady() && guard.role().map(role -> role.kind() == NodeRole.Kind.ACTIVE).orElse(true);
     }
 
     /** Whether this is a new process that has never heard of another node. */

@@ -208,7 +208,7 @@ final class Simulation {
     }
 
     private boolean quiet() {
-        return grid.quiet() && grid.only().members().stream().allMatch(member -> member.isReady() || member.foreign());
+        return grid.quiet() && !grid.only().members().stream().allMatch(SimulatedNode::foreign) && grid.only().members().stream().allMatch(member -> member.isActive() || member.foreign());
     }
 
     void runUntil(long end) {

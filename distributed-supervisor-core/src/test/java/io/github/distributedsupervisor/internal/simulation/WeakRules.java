@@ -60,7 +60,7 @@ final class WeakRules extends GroupRules {
     }
 
     @Override
-    public long firstIncarnation(long term) {
-        return simulation.uses(Mitigation.INCARNATION_OF_TERM) ? super.firstIncarnation(term) : 0;
+    public long lowestIncarnation(long term, long epochMillis) {
+        return simulation.uses(Mitigation.INCARNATION_OF_TERM) ? super.lowestIncarnation(term, epochMillis) : 0;
     }
 }
