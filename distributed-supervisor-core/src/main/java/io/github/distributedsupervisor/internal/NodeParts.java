@@ -133,7 +133,7 @@ public class NodeParts {
         directory.hangsWhen(threads::controlHangs);
         directory.countsChildrenBy(host::count);
         host.confirmsChangesBy(keeper::confirmation);
-        host.catalog.coordinatedHere(name -> directory.self().equals(directory.coordinatorOf(name)));
+        host.catalog().coordinatedHere(name -> directory.self().equals(directory.coordinatorOf(name)));
     }
 
     /** A host writes missing records again at each sweep, so a name without a record is free after a few sweeps. */

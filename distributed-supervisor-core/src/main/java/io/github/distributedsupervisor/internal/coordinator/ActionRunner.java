@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Threads;
@@ -36,7 +36,7 @@ public final class ActionRunner {
     final WaitingClaims waitingClaims;
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final Host host;
     private final Coordinator coordinator;
     private final Claims claims;
     private final RecordRepair repair;
@@ -53,7 +53,7 @@ public final class ActionRunner {
 
     public ActionRunner(
             NodeContext context,
-            ChildHost host,
+            Host host,
             Coordinator coordinator,
             Claims claims,
             RecordRepair repair,
@@ -117,7 +117,7 @@ public final class ActionRunner {
     }
 
     void passivateIdle() {
-        threads.control().execute(host.stops::passivateIdle);
+        threads.control().execute(host::passivateIdle);
     }
 
     void run(List<Action> actions, ReconcileInput input) {
@@ -147,8 +147,8 @@ public final class ActionRunner {
         if (!guard.holds() || moving.contains(record.name())) {
             return List.of();
         }
-        return Reconciler.decide(
-                ReconcileInput.about(record, context.directory().view(), host.time.epochMillis(), limits));
+        return Reconciler.decide(ReconcileInput.about(
+                record, context.directory().view(), context.time().epochMillis(), limits));
     }
 
     private void handOffUnstarted(List<Action> actions) {
@@ -222,7 +222,7 @@ public final class ActionRunner {
             return CompletableFuture.completedFuture(NodeReply.RETRY);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();
-        boolean alone = host.coldStart.comesAlone(host.time.millis());
+        boolean alone = host.coldStart().comesAlone(context.time().millis());
         Consumer<NodeReply> done = reply -> {
             claiming.remove(name);
             if (reply.status() == NodeReply.Status.RETRY) {
@@ -284,9 +284,9 @@ public final class ActionRunner {
 
     /** Hands off a child of this node for its coordinator, when it is its turn. */
     void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
-        host.stops.queue.add(name, replyTo, answer -> {
+        host.handOffInTurn(name, replyTo, answer -> {
             if (guard.holds()) {
-                host.stops.release(name, incarnation, target, leaving(), answer);
+                host.release(name, incarnation, target, leaving(), answer);
             } else {
                 answer.accept(NodeReply.RETRY); // without a lease, the state could not be written
             }

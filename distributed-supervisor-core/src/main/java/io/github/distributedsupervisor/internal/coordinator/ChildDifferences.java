@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,10 +17,10 @@ public final class ChildDifferences {
 
     private static final int MOST = 1_000;
 
-    private final ChildHost host;
+    private final Host host;
     private final NodeDirectory directory;
 
-    public ChildDifferences(ChildHost host, NodeDirectory directory) {
+    public ChildDifferences(Host host, NodeDirectory directory) {
         this.host = host;
         this.directory = directory;
     }
@@ -39,8 +39,8 @@ public final class ChildDifferences {
             HostedChild child = host.find(name);
             if (child == null) {
                 note(differences, name, Audit.UNKNOWN);
-            } else if (child.settled() && child.record.incarnation() != incarnation) {
-                note(differences, name, child.record.incarnation());
+            } else if (child.settled() && child.record().incarnation() != incarnation) {
+                note(differences, name, child.record().incarnation());
             }
         });
         ClusterView view = directory.view();
@@ -53,7 +53,7 @@ public final class ChildDifferences {
                             partition -> coordinator.equals(
                                     view.coordinatorOf(Integer.toString(partition), partitions.ownerOf(child.name))));
             if (unexpected) {
-                note(differences, child.name, child.record.incarnation());
+                note(differences, child.name, child.record().incarnation());
             }
         });
         return differences;

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeLoss;
-import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -49,13 +49,13 @@ public final class ChildQueries {
     private static final long ENTRY_BYTES = 100;
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final Host host;
     private final ChildTypes types;
     private final ChildDifferences childDifferences;
     private final ProcessLoad load = new ProcessLoad();
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    public ChildQueries(NodeContext context, ChildHost host, ChildTypes types, ChildDifferences childDifferences) {
+    public ChildQueries(NodeContext context, Host host, ChildTypes types, ChildDifferences childDifferences) {
         this.context = context;
         this.host = host;
         this.types = types;
@@ -109,7 +109,7 @@ public final class ChildQueries {
             if (request instanceof Listing listing) {
                 return list(listing);
             } else if (request instanceof Query.Count) {
-                return NodeReply.collected(encode(host.catalog.counts()), load.next());
+                return NodeReply.collected(encode(host.catalog().counts()), load.next());
             } else if (request instanceof Query.IfLost) {
                 return ifLost();
             } else {
@@ -122,7 +122,7 @@ public final class ChildQueries {
     }
 
     private NodeReply list(Listing listing) {
-        return new NodeReply.Page(host.catalog.list(listing), host.catalog.total(listing)).toReply();
+        return new NodeReply.Page(host.catalog().list(listing), host.catalog().total(listing)).toReply();
     }
 
     private NodeReply inspect(String name) {
@@ -132,7 +132,9 @@ public final class ChildQueries {
                 : NodeReply.collected(Map.of(
                         SIZE, (long) child.mailbox.size(),
                         CAPACITY, (long) child.mailbox.capacity(),
-                        OLDEST_MILLIS, TimeUnit.NANOSECONDS.toMillis(child.mailbox.waitingNanos(host.time.nanos()))));
+                        OLDEST_MILLIS,
+                                TimeUnit.NANOSECONDS.toMillis(child.mailbox.waitingNanos(
+                                        context.time().nanos()))));
     }
 
     private NodeReply ifLost() {
@@ -211,12 +213,12 @@ public final class ChildQueries {
     /** The report of this node for the application that runs on it. Any thread; does not block. */
     public NodeReport report(boolean leaving, NodeReport.Store store) {
         Map<String, Long> waiting = new HashMap<>();
-        host.eachChild(child -> waiting.merge(child.record.spec().type(), (long) child.mailbox.size(), Long::sum));
+        host.eachChild(child -> waiting.merge(child.record().spec().type(), (long) child.mailbox.size(), Long::sum));
         return new NodeReport(
                 context.directory().localNode(),
                 leaving,
                 context.guard().report(),
-                host.catalog.counts(),
+                host.catalog().counts(),
                 waiting,
                 types.known(),
                 store);

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * @param undrain handles the request to let this node take children again
  */
 public record ChildRequestHandler(
-        ChildHost host,
+        Host host,
         Coordinator coordinator,
         Claims claims,
         ActionRunner runner,
@@ -50,7 +50,7 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Run run) {
             coordinator.beginHere(run.name(), run.incarnation(), replyTo);
         } else if (request instanceof ChildRequest.Stop stop) {
-            host.stops.terminate(stop.name(), stop.startId(), stop.incarnation(), replyTo);
+            host.terminate(stop.name(), stop.startId(), stop.incarnation(), replyTo);
         } else if (request instanceof ChildRequest.Release release) {
             runner.releaseHere(release.name(), release.incarnation(), release.target(), replyTo);
         } else if (request instanceof ChildRequest.Claim claim) {

@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -27,12 +27,11 @@ public final class Claims {
     private final NodeDirectory directory;
     private final ChildTypes types;
     private final CoordinatedRecords records;
-    private final ChildHost host;
+    private final Host host;
     private final UnsavedStates unsaved;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-    public Claims(
-            NodeContext context, ChildTypes types, CoordinatedRecords records, ChildHost host, UnsavedStates unsaved) {
+    public Claims(NodeContext context, ChildTypes types, CoordinatedRecords records, Host host, UnsavedStates unsaved) {
         this.context = context;
         this.directory = context.directory();
         this.types = types;

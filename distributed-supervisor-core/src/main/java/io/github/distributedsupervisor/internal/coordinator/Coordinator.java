@@ -10,8 +10,8 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
-import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -43,7 +43,7 @@ public final class Coordinator {
     private final ChildTypes types;
     private final CoordinatedRecords records;
     private final StoreRestore storeRestore;
-    private final ChildHost host;
+    private final Host host;
     private final NodeDirectory directory;
     private final Claims claims;
     private final TakenNames taken;
@@ -72,7 +72,7 @@ public final class Coordinator {
             ChildTypes types,
             CoordinatedRecords records,
             StoreRestore storeRestore,
-            ChildHost host,
+            Host host,
             Claims claims,
             TakenNames taken) {
         this.context = context;
@@ -354,7 +354,7 @@ public final class Coordinator {
         Consumer<NodeReply> notThere =
                 reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
         if (node.equals(directory.self())) {
-            host.stops.terminate(record.name(), record.startId(), incarnation, notThere);
+            host.terminate(record.name(), record.startId(), incarnation, notThere);
         } else {
             context.peers().ask(node, new ChildRequest.Stop(record.name(), record.startId(), incarnation), notThere);
         }

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorRequests {
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final Host host;
     private final CoordinatedRecords records;
     private final Coordinator coordinator;
     private final NodeDirectory directory;
 
-    public OperatorRequests(NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
+    public OperatorRequests(NodeContext context, Host host, CoordinatedRecords records, Coordinator coordinator) {
         this.context = context;
         this.host = host;
         this.records = records;
@@ -73,7 +73,7 @@ public final class OperatorRequests {
     }
 
     private void here(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
-        if (child.stage == HostedChild.Stage.LEAVING) {
+        if (child.leaving()) {
             replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             child.whenSettled(() -> handle(request, replyTo));
@@ -84,19 +84,23 @@ public final class OperatorRequests {
         } else if (!(request instanceof ChildRequest.Unpin)) {
             plan(request, child, replyTo);
         } else {
-            pin(child, null, replyTo, () -> replyTo.accept(NodeReply.ok(child.record.incarnation())));
+            pin(
+                    child,
+                    null,
+                    replyTo,
+                    () -> replyTo.accept(NodeReply.ok(child.record().incarnation())));
         }
     }
 
     private void plan(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
-        if (planned(request, child.record.spec()) == null) {
+        if (planned(request, child.record().spec()) == null) {
             replyTo.accept(NodeReply.NONE);
             return;
         }
         host.changeRuns(
                 child,
                 spec -> Objects.requireNonNullElse(planned(request, spec), spec),
-                () -> replyTo.accept(NodeReply.ok(child.record.incarnation())),
+                () -> replyTo.accept(NodeReply.ok(child.record().incarnation())),
                 () -> replyTo.accept(NodeReply.RETRY));
     }
 
@@ -109,27 +113,27 @@ public final class OperatorRequests {
     }
 
     private void restart(ChildRequest.Restart request, HostedChild child, Consumer<NodeReply> replyTo) {
-        if (child.record.incarnation() > request.incarnation()) {
-            replyTo.accept(NodeReply.ok(child.record.incarnation())); // a repeated request: it has restarted
-        } else if (child.record.incarnation() < request.incarnation()) {
+        if (child.record().incarnation() > request.incarnation()) {
+            replyTo.accept(NodeReply.ok(child.record().incarnation())); // a repeated request: it has restarted
+        } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            host.stops.release(child.name, child.record.incarnation(), directory.self(), true, replyTo);
+            host.release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
         }
     }
 
     private void move(ChildRequest.Move request, HostedChild child, Consumer<NodeReply> replyTo) {
         String target = request.target();
-        NodePin pin = pinTo(target, child.record);
+        NodePin pin = pinTo(target, child.record());
         if (pin == null) {
             replyTo.accept(unavailable());
             return;
         }
         pin(child, pin, replyTo, () -> {
             if (target.equals(directory.self())) {
-                replyTo.accept(NodeReply.ok(child.record.incarnation()));
+                replyTo.accept(NodeReply.ok(child.record().incarnation()));
             } else {
-                host.stops.release(child.name, 0, target, false, replyTo);
+                host.release(child.name, 0, target, false, replyTo);
             }
         });
     }

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.decisions.PoisonSuspects;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.FatalError;
@@ -57,7 +57,7 @@ public final class ReconcileLoop {
     private final Registry registry;
     private final NodeDirectory directory;
     private final LostNodes lost;
-    private final ChildHost host;
+    private final Host host;
     private final ActionRunner runner;
     private final Auditor auditor;
     private final OpenRequests open;
@@ -88,7 +88,7 @@ public final class ReconcileLoop {
             NodeContext context,
             StoreRestore storeRestore,
             LostNodes lost,
-            ChildHost host,
+            Host host,
             ActionRunner runner,
             Auditor auditor,
             OpenRequests open,
@@ -408,11 +408,12 @@ public final class ReconcileLoop {
             return;
         }
         listener.see(names, coordinated, hosted);
-        host.catalog.coordinates(
-                names,
-                coordinated,
-                record -> !view.alive(record.host()),
-                record -> ChildDescriptions.statusOf(record, record.host() != null, () -> view));
+        host.catalog()
+                .coordinates(
+                        names,
+                        coordinated,
+                        record -> !view.alive(record.host()),
+                        record -> ChildDescriptions.statusOf(record, record.host() != null, () -> view));
         if (sweeps) {
             runner.passivateIdle();
             auditor.sweep(view, coordinated);
@@ -433,7 +434,7 @@ public final class ReconcileLoop {
                         TOMBSTONE_MILLIS,
                         settings.minResidency().toMillis(),
                         SWEEPS_AHEAD * settings.sweepInterval().toMillis(),
-                        host.coldStart.comesAlone(time.millis())),
+                        host.coldStart().comesAlone(time.millis())),
                 new PoisonSuspects(lostAt, lost.deathsWith(known), known)));
         List<ChildRecord> suspects = coordinated.stream()
                 .filter(record -> record.underSuspicion() && !view.alive(record.host()))
@@ -453,7 +454,7 @@ public final class ReconcileLoop {
         if (!actions.isEmpty()) {
             LOG.debug("reconcile: {} actions, first {}", actions.size(), actions.get(0));
         }
-        long alone = host.coldStart.decided(input, actions, time.millis());
+        long alone = host.coldStart().decided(input, actions, time.millis());
         if (alone > 0) {
             wakeAfter(alone);
         }

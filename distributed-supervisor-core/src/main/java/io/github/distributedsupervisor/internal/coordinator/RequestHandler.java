@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Reply;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Receives the messages and requests of other nodes, and passes each request to the handler of its family. */
 public record RequestHandler(
-        ChildHost host,
+        Host host,
         ChildRequestHandler children,
         MembershipRequestHandler membership,
         AuditRequestHandler audits,

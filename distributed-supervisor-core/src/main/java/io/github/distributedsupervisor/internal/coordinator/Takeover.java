@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -30,7 +30,7 @@ final class Takeover {
     private static final long ANSWER_MILLIS = 10_000;
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final Host host;
     private final Claims claims;
     private final Authority guard;
     private final Threads threads;
@@ -46,7 +46,7 @@ final class Takeover {
      */
     Takeover(
             NodeContext context,
-            ChildHost host,
+            Host host,
             Claims claims,
             Function<Action.Assign, CompletableFuture<NodeReply>> assign,
             Runnable wake,
@@ -82,7 +82,7 @@ final class Takeover {
         Map<String, Long> names = new HashMap<>();
         slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
         AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), guard.term());
-        long askedAt = host.time.millis();
+        long askedAt = context.time().millis();
         Map<String, CompletableFuture<NodeReply>> answers = new LinkedHashMap<>();
         for (String node : guard.witnesses(view)) {
             answers.put(node, context.peers().answer(node, question, answerMillis));
@@ -90,7 +90,8 @@ final class Takeover {
         return allOf(answers.values())
                 .handleAsync(
                         (ignored, failure) -> {
-                            boolean late = host.time.millis() - askedAt > answerMillis; // their promises may be over
+                            boolean late =
+                                    context.time().millis() - askedAt > answerMillis; // their promises may be over
                             if (failure != null
                                     || late
                                     || answers.values().stream().anyMatch(Takeover::isMissing)) {
@@ -167,8 +168,8 @@ final class Takeover {
         names.forEach((name, incarnation) -> {
             boolean claimed = claims.isOpen(name); // must be first: the child of a finished claim is found below
             HostedChild child = host.find(name);
-            long here = child == null ? 0 : child.record.incarnation();
-            if (claimed || here > incarnation || (child != null && !child.abandoned)) {
+            long here = child == null ? 0 : child.record().incarnation();
+            if (claimed || here > incarnation || (child != null && !child.abandoned())) {
                 running.put(name, here);
             }
         });

@@ -26,8 +26,7 @@ final class AbandonedChildren {
 
     /** Reports a child once if it ignored its interruption when it was stopped. */
     void report(HostedChild child, Stopped stopped) {
-        if (stopped.end() == Stopped.End.ABANDONED && !child.abandoned) {
-            child.abandoned = true;
+        if (stopped.end() == Stopped.End.ABANDONED && child.abandon()) {
             report(child);
         }
     }
@@ -37,8 +36,8 @@ final class AbandonedChildren {
      * another node. Control thread only.
      */
     void afterItsEnd(HostedChild child, Runnable then) {
-        if (child.abandoned) {
-            child.process.whenIdle().whenCompleteAsync((idle, failure) -> then.run(), control);
+        if (child.abandoned()) {
+            child.process().whenIdle().whenCompleteAsync((idle, failure) -> then.run(), control);
         } else {
             then.run();
         }

@@ -70,8 +70,8 @@ public final class ChildEvents {
 
     private void tell(HostedChild child, long extraBytes, Event event) {
         tell(
-                new ChildId(child.name, child.process.incarnation()),
-                child.record.spec().type(),
+                new ChildId(child.name, child.process().incarnation()),
+                child.record().spec().type(),
                 extraBytes,
                 event);
     }

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -50,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * Runs the children of this node: starts them, restarts them after a crash, and writes each change into their records.
  * A change takes effect only after it was written. All changes are made on the control thread.
  */
-public class ChildHost implements ProcessOwner {
+public class ChildHost implements Host, ProcessOwner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
 
@@ -59,22 +60,22 @@ public class ChildHost implements ProcessOwner {
     final Map<String, HostedChild> maySleep = new ConcurrentHashMap<>();
 
     private final PastInstances pastInstances = new PastInstances();
-    private final RecordWriter writer;
+    final RecordWriter writer;
     private final CrashRestarts restarts;
     final AbandonedChildren abandoned;
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
-    public final ChildCatalog catalog = new ChildCatalog();
+    private final ChildCatalog catalog = new ChildCatalog();
     private final BiFunction<ChildRecord, Mailbox, RunningChild> processes;
     public final ChildEvents events;
     private final ControlThread threads;
-    public final Time time;
+    private final Time time;
     private final int mailboxCapacity;
     private final SharedSpace mailboxSpace;
     public final Fencing fencing;
     public final ChildStops stops;
     final DueRuns dueRuns;
-    public final ColdStart coldStart = new ColdStart();
+    private final ColdStart coldStart = new ColdStart();
     private final Records records;
     private boolean refusesNew;
     private final ConfirmedChanges confirmed;
@@ -139,7 +140,7 @@ public class ChildHost implements ProcessOwner {
 
     // ---- any thread
 
-    /** Puts a message into a child's mailbox, or refuses it. */
+    @Override
     public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
         HostedChild child = children.get(envelope.name());
         if (child == null) {
@@ -159,19 +160,30 @@ public class ChildHost implements ProcessOwner {
     /** Whether this node accepts messages for the child. */
     public boolean hosts(String name) {
         HostedChild child = children.get(name);
-        return child != null && child.stage != HostedChild.Stage.LEAVING;
+        return child != null && !child.leaving();
     }
 
+    @Override
     public int count() {
         return children.size();
     }
 
-    /** Whether all remaining children have ignored their interruption. */
-    public boolean onlyAbandonedLeft() {
-        return children.values().stream().allMatch(child -> child.abandoned);
+    @Override
+    public ChildCatalog catalog() {
+        return catalog;
     }
 
-    /** Looks for stuck children, at most every 5 seconds. Must not run on two threads at the same time. */
+    @Override
+    public ColdStart coldStart() {
+        return coldStart;
+    }
+
+    /** Whether all remaining children have ignored their interruption. */
+    public boolean onlyAbandonedLeft() {
+        return children.values().stream().allMatch(child -> child.abandoned());
+    }
+
+    @Override
     public void lookForStuckChildren() {
         long now = time.millis();
         if (now - stuckLookedForMillis >= StuckChildren.LONG_MILLIS / 6) {
@@ -188,21 +200,22 @@ public class ChildHost implements ProcessOwner {
         return abandoned.count();
     }
 
-    /** The records of this node's children, as it knows them. */
+    @Override
     public List<ChildRecord> records() {
-        return children.values().stream().map(child -> child.record).toList();
+        return children.values().stream().map(child -> child.record()).toList();
     }
 
-    /** Runs an action for each child, without copying them into a list. */
+    @Override
     public void eachChild(Consumer<HostedChild> action) {
         children.values().forEach(action);
     }
 
+    @Override
     public List<LocalChild> snapshot() {
         return children.values().stream().map(HostedChild::snapshot).toList();
     }
 
-    /** Like {@link #snapshot()}, but only of the children with these names. */
+    @Override
     public List<LocalChild> snapshot(Set<String> names) {
         return names.stream()
                 .map(children::get)
@@ -213,9 +226,30 @@ public class ChildHost implements ProcessOwner {
 
     // ---- control thread
 
-    @Nullable
-    public HostedChild find(String name) {
+    @Override
+    public @Nullable HostedChild find(String name) {
         return children.get(name);
+    }
+
+    @Override
+    public void terminate(String name, @Nullable UUID start, long incarnation, Consumer<NodeReply> replyTo) {
+        stops.terminate(name, start, incarnation, replyTo);
+    }
+
+    @Override
+    public void release(
+            String name, long incarnation, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo) {
+        stops.release(name, incarnation, target, insist, replyTo);
+    }
+
+    @Override
+    public void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff) {
+        stops.queue.add(name, replyTo, handOff);
+    }
+
+    @Override
+    public void passivateIdle() {
+        stops.passivateIdle();
     }
 
     /** From now on no child starts here, not even one that was assigned to this node before. */
@@ -228,7 +262,7 @@ public class ChildHost implements ProcessOwner {
         refusesNew = false;
     }
 
-    /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
+    @Override
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         if (fencing.isOn()) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
@@ -236,11 +270,11 @@ public class ChildHost implements ProcessOwner {
         }
         HostedChild present = children.get(record.name());
         if (present != null) {
-            boolean same = present.record.incarnation() >= record.incarnation();
-            if (!same || present.stage == HostedChild.Stage.LEAVING) {
+            boolean same = present.record().incarnation() >= record.incarnation();
+            if (!same || present.leaving()) {
                 replyTo.accept(NodeReply.RETRY);
             } else if (present.settled()) {
-                replyTo.accept(NodeReply.ok(present.record.incarnation()));
+                replyTo.accept(NodeReply.ok(present.record().incarnation()));
             } else {
                 present.addStartWaiter(replyTo);
             }
@@ -263,12 +297,12 @@ public class ChildHost implements ProcessOwner {
         if (record.spec().passivateMillis() > 0) {
             maySleep.put(child.name, child);
         }
-        child.process.start(record.state(), record.spec().shutdown(), this);
+        child.process().start(record.state(), record.spec().shutdown(), this);
     }
 
     private boolean enters(HostedChild child) {
         synchronized (pastInstances) {
-            boolean mayBegin = !hasLeft(child.record);
+            boolean mayBegin = !hasLeft(child.record());
             if (mayBegin) {
                 children.put(child.name, child);
             }
@@ -276,10 +310,7 @@ public class ChildHost implements ProcessOwner {
         }
     }
 
-    /**
-     * Makes sure that an instance which was assigned to this node does not start here any more. Returns false when a
-     * child with this name is already here. Any thread.
-     */
+    @Override
     public boolean renounce(ChildRecord record) {
         synchronized (pastInstances) {
             if (children.containsKey(record.name())) {
@@ -295,15 +326,12 @@ public class ChildHost implements ProcessOwner {
         return pastInstances.contains(record);
     }
 
-    /**
-     * Whether no child with this name is here. Checked before a record is removed, because a child may have arrived
-     * since that was decided.
-     */
+    @Override
     public boolean hasNothingOf(String name) {
         return find(name) == null;
     }
 
-    /** Whether the instance of this record, which has ended, ran on this node. */
+    @Override
     public boolean hadLast(ChildRecord record) {
         return pastInstances.contains(record);
     }
@@ -322,14 +350,12 @@ public class ChildHost implements ProcessOwner {
         onControl(
                 process,
                 child -> change(child, record -> record.running(time.epochMillis()), () -> {
-                    if (child.stage == HostedChild.Stage.LEAVING) {
+                    if (child.leaving()) {
                         return; // it is being stopped
                     }
-                    child.openedAtMillis = time.millis();
-                    child.touchedMillis = child.openedAtMillis;
+                    child.opens(time.millis());
                     process.open();
                     events.started(child, child.takeStartReason());
-                    child.stage = HostedChild.Stage.RUNNING;
                     coldStart.begun();
                     child.answerStart(NodeReply.ok(process.incarnation()));
                     child.runDeferred();
@@ -342,14 +368,14 @@ public class ChildHost implements ProcessOwner {
         // not on the control thread, because the methods of an exception can be user code
         ChildFailure failure = FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
         onControl(process, child -> {
-            if (child.stage == HostedChild.Stage.LEAVING) {
+            if (child.leaving()) {
                 return; // the running stop does the rest
             }
             if (thrown instanceof ChildDeclinedException) {
                 LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
                 removeForGood(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
-            } else if (child.record.established()
-                    && (child.record.spec().restart() != Restart.TEMPORARY
+            } else if (child.record().established()
+                    && (child.record().spec().restart() != Restart.TEMPORARY
                             || thrown instanceof ChildStateUnreadableException)) { // its state must be kept
                 LOG.warn("child '{}' failed to start again: {}", child.name, failure.summary());
                 restarts.restart(child, failure);
@@ -366,14 +392,14 @@ public class ChildHost implements ProcessOwner {
         onControl(process, child -> {
             events.stopped(child, reason, thrown, thrownBytes);
             Runnable restartOrRemove = () -> {
-                if (RestartDelay.isRestarted(child.record.spec().restart(), reason)) {
+                if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
                     restarts.restart(child, failure);
                 } else {
                     removeForGood(child, failure, NodeReply.RETRY);
                 }
             };
-            if (child.stage == HostedChild.Stage.LEAVING) {
-                child.missedEnd = restartOrRemove; // the running stop does the rest, unless it is given up
+            if (child.leaving()) {
+                child.endsWhileLeaving(restartOrRemove); // the running stop does the rest, unless it is given up
             } else {
                 restartOrRemove.run();
             }
@@ -383,7 +409,7 @@ public class ChildHost implements ProcessOwner {
     /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = children.get(process.name());
-        if (child != null && child.isCurrent(process) && child.stage != HostedChild.Stage.LEAVING) {
+        if (child != null && child.isCurrent(process) && !child.leaving()) {
             LOG.warn("child '{}' crashed{}", child.name, FailureText.adviceOnCrash(thrown), LogText.of(thrown));
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
@@ -391,7 +417,7 @@ public class ChildHost implements ProcessOwner {
 
     /** Removes a child for good after it has stopped: writes a tombstone. */
     void removeForGood(HostedChild child, @Nullable ChildFailure failure, NodeReply reply) {
-        child.stage = HostedChild.Stage.LEAVING;
+        child.leaves();
         change(child, record -> record.removed(failure, time.epochMillis()), () -> {
             child.answerStart(reply);
             forget(child, null);
@@ -404,13 +430,12 @@ public class ChildHost implements ProcessOwner {
      * @param betterNode where the senders should look for the child first; null when this is not known
      */
     void forget(HostedChild child, @Nullable String betterNode) {
-        child.stage = HostedChild.Stage.LEAVING;
-        child.gone = true;
+        child.hasLeft();
         dueRuns.forget(child);
         if (children.remove(child.name, child)) {
             maySleep.remove(child.name);
-            pastInstances.add(child.record);
-            catalog.left(child.record);
+            pastInstances.add(child.record());
+            catalog.left(child.record());
         }
         child.mailbox.seal(betterNode);
         child.answerStart(NodeReply.RETRY);
@@ -440,7 +465,7 @@ public class ChildHost implements ProcessOwner {
     @Override
     public Map<String, Long> reminders(RunningChild process) {
         HostedChild child = children.get(process.name());
-        return child == null ? Map.of() : RunPlanner.reminders(child.record.spec());
+        return child == null ? Map.of() : RunPlanner.reminders(child.record().spec());
     }
 
     /** @param confirmation see {@link #confirmation} */
@@ -448,7 +473,7 @@ public class ChildHost implements ProcessOwner {
         confirmed.confirmBy(confirmation);
     }
 
-    /** Completes when this node had its lease at the time of the call. It may never complete. Any thread. */
+    @Override
     public CompletableFuture<@Nullable Void> confirmation() {
         return confirmed.confirmation();
     }
@@ -473,7 +498,7 @@ public class ChildHost implements ProcessOwner {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         threads.control().execute(() -> {
             HostedChild child = children.get(name);
-            if (child == null || child.stage != HostedChild.Stage.RUNNING) {
+            if (child == null || !child.is(HostedChild.Stage.RUNNING)) {
                 changed.complete(false);
             } else {
                 change(child, update, () -> changed.complete(true), () -> changed.complete(false));
@@ -482,7 +507,7 @@ public class ChildHost implements ProcessOwner {
         return changed;
     }
 
-    /** Changes the planned runs of a child. */
+    @Override
     public void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise) {
         Runnable changed = () -> {
             dueRuns.setAlarm(child);
@@ -491,19 +516,9 @@ public class ChildHost implements ProcessOwner {
         change(child, record -> record.withSpec(update.apply(record.spec())), changed, otherwise);
     }
 
-    /** @param otherwise runs instead when the change was not written */
+    @Override
     public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
         writer.change(child, update, then, otherwise);
-    }
-
-    /** Gives a running instance the higher incarnation that its record got in the merge of a split cluster. */
-    void continueAs(HostedChild child, ChildRecord merged) {
-        LOG.info(
-                "child '{}' continues with incarnation {} after the merge of a split cluster",
-                child.name,
-                merged.incarnation());
-        child.recorded(merged, catalog);
-        child.process.continueAs(merged.incarnation());
     }
 
     void onControl(RunningChild process, Consumer<HostedChild> action) {
@@ -520,7 +535,7 @@ public class ChildHost implements ProcessOwner {
         for (HostedChild child : children.values()) {
             child.mailbox.seal(null);
             child.mailbox.giveUpTakenCall("the supervisor of its node was closed before the child answered");
-            child.process.hurry();
+            child.process().hurry();
         }
     }
 

@@ -57,21 +57,21 @@ public final class ChildStops {
     public void terminate(String name, @Nullable UUID start, long incarnation, Consumer<NodeReply> replyTo) {
         HostedChild child = host.find(name);
         if (child == null
-                || (start != null && !start.equals(child.record.startId()))
-                || (incarnation != 0 && incarnation != child.record.incarnation())) {
+                || (start != null && !start.equals(child.record().startId()))
+                || (incarnation != 0 && incarnation != child.record().incarnation())) {
             replyTo.accept(NodeReply.NONE);
         } else if (!child.settled()) {
-            child.process.limitStart();
+            child.process().limitStart();
             // if this start fails, the child restarts with a new incarnation, which must be stopped too; if the child
             // has crashed, its new incarnation is stopped only if the request was for any incarnation
-            long then = child.stage == HostedChild.Stage.STARTING ? 0 : incarnation;
+            long then = child.is(HostedChild.Stage.STARTING) ? 0 : incarnation;
             child.whenSettled(() -> terminate(name, start, then, replyTo));
         } else {
-            boolean waitsForRestart = child.stage == HostedChild.Stage.BACKING_OFF;
-            child.stage = HostedChild.Stage.LEAVING;
+            boolean waitsForRestart = child.is(HostedChild.Stage.BACKING_OFF);
+            child.leaves();
             child.addStartWaiter(replyTo);
             if (waitsForRestart) {
-                host.removeForGood(child, null, NodeReply.ok(child.record.incarnation()));
+                host.removeForGood(child, null, NodeReply.ok(child.record().incarnation()));
             } else {
                 host.change(child, record -> record.stopping(time.epochMillis()), () -> stopForGood(child));
             }
@@ -84,12 +84,12 @@ public final class ChildStops {
      * no longer answer.
      */
     public void stopForShutdown(HostedChild child) {
-        if (child.stage == HostedChild.Stage.LEAVING) {
+        if (child.leaving()) {
             saveLast(child);
         } else if (!child.settled()) {
             child.whenSettled(() -> stopForShutdown(child));
-        } else if (child.stage == HostedChild.Stage.BACKING_OFF) {
-            child.stage = HostedChild.Stage.LEAVING;
+        } else if (child.is(HostedChild.Stage.BACKING_OFF)) {
+            child.leaves();
             leaveLast(child, null);
         } else {
             stop(
@@ -108,7 +108,7 @@ public final class ChildStops {
                 record -> record.spec().restart() == Restart.TEMPORARY
                         ? record.removed(null, time.epochMillis())
                         : record.released(null, state, time.epochMillis()));
-        child.last = change.apply(child.endOfRun.apply(child.record));
+        child.last = change.apply(child.endOfRun.apply(child.record()));
         saveLast(child);
         host.change(child, change, () -> host.forget(child, null));
     }
@@ -134,9 +134,10 @@ public final class ChildStops {
                 child,
                 StopReason.TERMINATED,
                 null,
-                child.record.spec().shutdown(),
+                child.record().spec().shutdown(),
                 null,
-                stopped -> host.removeForGood(child, null, NodeReply.ok(child.record.incarnation())));
+                stopped -> host.removeForGood(
+                        child, null, NodeReply.ok(child.record().incarnation())));
     }
 
     /**
@@ -149,18 +150,18 @@ public final class ChildStops {
     public void release(
             String name, long incarnation, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo) {
         HostedChild child = host.find(name);
-        if (child == null || (incarnation != 0 && child.record.incarnation() != incarnation)) {
+        if (child == null || (incarnation != 0 && child.record().incarnation() != incarnation)) {
             replyTo.accept(NodeReply.NONE);
         } else if (!child.settled()) {
-            if (child.stage == HostedChild.Stage.LEAVING) {
+            if (child.leaving()) {
                 replyTo.accept(NodeReply.RETRY);
             } else if (insist) {
                 child.whenSettled(() -> release(name, 0, target, true, replyTo));
             } else {
                 releaseWhenSettled(child, target, replyTo);
             }
-        } else if (child.stage == HostedChild.Stage.BACKING_OFF) {
-            child.stage = HostedChild.Stage.LEAVING;
+        } else if (child.is(HostedChild.Stage.BACKING_OFF)) {
+            child.leaves();
             writeReleased(child, target, null, replyTo);
         } else {
             handOff(child, target, insist, replyTo);
@@ -188,14 +189,14 @@ public final class ChildStops {
     private void handOff(HostedChild child, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo) {
         StopReason reason = target == null ? StopReason.NODE_STOPPING : StopReason.HANDOFF;
         Shutdown limits =
-                insist ? limitsFor(child, target) : child.record.spec().shutdown();
-        long ranMillis = time.epochMillis() - child.record.changedAt();
+                insist ? limitsFor(child, target) : child.record().spec().shutdown();
+        long ranMillis = time.epochMillis() - child.record().changedAt();
         stop(child, reason, target, limits, insist ? null : () -> replyTo.accept(NodeReply.RETRY), stopped -> {
-            if (child.abandoned) {
+            if (child.abandoned()) {
                 host.change(child, abandonment(ranMillis), () -> {});
                 replyTo.accept(NodeReply.RETRY); // the coordinator must not wait for this child
             }
-            Consumer<NodeReply> answer = child.abandoned ? reply -> {} : replyTo;
+            Consumer<NodeReply> answer = child.abandoned() ? reply -> {} : replyTo;
             host.abandoned.afterItsEnd(child, () -> writeReleased(child, target, stopped.state(), answer));
         });
     }
@@ -205,22 +206,22 @@ public final class ChildStops {
      * drain timeout. A restart by an operator does not.
      */
     private Shutdown limitsFor(HostedChild child, @Nullable String target) {
-        Shutdown own = child.record.spec().shutdown();
-        boolean restarts = target != null && child.record.hostedBy(target);
+        Shutdown own = child.record().spec().shutdown();
+        boolean restarts = target != null && child.record().hostedBy(target);
         boolean shorter = own.mode() == Shutdown.Mode.TIMEOUT && own.timeout().compareTo(afterRun.timeout()) < 0;
-        return child.inRun == child.process && shorter && !restarts ? afterRun : own;
+        return child.inRun == child.process() && shorter && !restarts ? afterRun : own;
     }
 
     /** Puts children to sleep that have been idle for the time in their spec. */
     public void passivateIdle() {
         host.dueRuns.runDue();
         host.maySleep.values().forEach(child -> {
-            long idleMillis = child.record.spec().passivateMillis();
-            boolean idle = child.stage == HostedChild.Stage.RUNNING
+            long idleMillis = child.record().spec().passivateMillis();
+            boolean idle = child.is(HostedChild.Stage.RUNNING)
                     && time.millis() - child.touchedMillis >= idleMillis
                     && child.mailbox.size() == 0
-                    && !child.process.hasTimers()
-                    && !child.process.awaitsAnswer()
+                    && !child.process().hasTimers()
+                    && !child.process().awaitsAnswer()
                     && !host.dueRuns.keepsAwake(child);
             if (idle) {
                 passivate(child);
@@ -229,7 +230,7 @@ public final class ChildStops {
     }
 
     private void passivate(HostedChild child) {
-        stop(child, StopReason.PASSIVATED, null, child.record.spec().shutdown(), () -> {}, stopped -> {
+        stop(child, StopReason.PASSIVATED, null, child.record().spec().shutdown(), () -> {}, stopped -> {
             UnaryOperator<ChildRecord> asleep = record -> record.passive(stopped.state(), time.epochMillis());
             host.abandoned.afterItsEnd(
                     child, () -> host.change(child, unlessFinished(child, asleep), () -> host.forget(child, null)));
@@ -250,9 +251,9 @@ public final class ChildStops {
             Shutdown limits,
             @Nullable Runnable stays,
             Consumer<Stopped> then) {
-        child.stage = HostedChild.Stage.LEAVING;
+        child.leaves();
         child.mailbox.seal(target);
-        child.process
+        child.process()
                 .stop(reason, reason != StopReason.TERMINATED, limits, stays == null ? null : handoffTimeout)
                 .thenAcceptAsync(
                         stopped -> {
@@ -272,10 +273,8 @@ public final class ChildStops {
         if (host.fencing.stopIfActive(child)) {
             return;
         }
-        child.stage = HostedChild.Stage.RUNNING;
+        Runnable missed = child.stays();
         child.mailbox.unseal();
-        Runnable missed = child.missedEnd;
-        child.missedEnd = null;
         if (missed != null) {
             missed.run();
             return;
@@ -286,9 +285,9 @@ public final class ChildStops {
 
     /** Changes the record of a stopped child, or removes the child if it had ended by itself and is not restarted. */
     private UnaryOperator<ChildRecord> unlessFinished(HostedChild child, UnaryOperator<ChildRecord> change) {
-        StopReason end = child.process.ownEnd();
+        StopReason end = child.process().ownEnd();
         boolean finished =
-                end != null && !RestartDelay.isRestarted(child.record.spec().restart(), end);
+                end != null && !RestartDelay.isRestarted(child.record().spec().restart(), end);
         return finished ? record -> record.removed(null, time.epochMillis()) : change;
     }
 
@@ -308,18 +307,18 @@ public final class ChildStops {
             HostedChild child, @Nullable String target, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
         UnaryOperator<ChildRecord> change =
                 unlessFinished(child, record -> record.released(target, state, time.epochMillis()));
-        child.last = change.apply(child.endOfRun.apply(child.record));
+        child.last = change.apply(child.endOfRun.apply(child.record()));
         host.change(
                 child,
                 change,
                 () -> {
                     host.forget(child, target);
-                    replyTo.accept(NodeReply.ok(child.record.incarnation()));
+                    replyTo.accept(NodeReply.ok(child.record().incarnation()));
                     if (target == null) {
                         queue.ended(child.name);
                     } else {
-                        NodeRequest claim =
-                                new ChildRequest.Claim(child.name, child.record.incarnation(), StartReason.HANDOFF);
+                        NodeRequest claim = new ChildRequest.Claim(
+                                child.name, child.record().incarnation(), StartReason.HANDOFF);
                         peers.apply(target, claim)
                                 .whenCompleteAsync((reply, failure) -> queue.ended(child.name), Runnable::run);
                     }

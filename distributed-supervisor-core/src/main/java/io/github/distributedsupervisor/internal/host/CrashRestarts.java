@@ -37,20 +37,17 @@ final class CrashRestarts {
     }
 
     void restart(HostedChild child, @Nullable ChildFailure failure) {
-        child.stage = HostedChild.Stage.ENDING;
-        long ranMillis = child.openedAtMillis == HostedChild.NOT_OPEN ? 0 : time.millis() - child.openedAtMillis;
-        child.openedAtMillis = HostedChild.NOT_OPEN;
-        RestartIntensity intensity = child.record.spec().intensity();
+        long ranMillis = child.ends(time.millis());
+        RestartIntensity intensity = child.record().spec().intensity();
         int failures =
-                RestartDelay.failuresAfter(backOff, child.record.history().failures(), ranMillis);
-        RestartHistory history = child.record.history().restarted(failures, failure, intensity, time.epochMillis());
+                RestartDelay.failuresAfter(backOff, child.record().history().failures(), ranMillis);
+        RestartHistory history = child.record().history().restarted(failures, failure, intensity, time.epochMillis());
         if (history.exceeds(intensity) || endangersNodes(failure, history)) {
             quarantine(child, history);
         } else {
             host.change(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
-                child.stage = HostedChild.Stage.BACKING_OFF;
-                RunningChild next = host.newProcess(child.record, child.mailbox);
-                child.process = next;
+                RunningChild next = host.newProcess(child.record(), child.mailbox);
+                child.backsOff(next);
                 child.runDeferred();
                 afterBackOff(next, RestartDelay.millis(backOff, child.name, failures));
             });
@@ -66,7 +63,7 @@ final class CrashRestarts {
 
     private void quarantine(HostedChild child, RestartHistory history) {
         host.change(child, record -> record.quarantined(history, time.epochMillis()), () -> {
-            RestartIntensity intensity = child.record.spec().intensity();
+            RestartIntensity intensity = child.record().spec().intensity();
             ChildFailure last = history.lastFailure();
             LOG.error(
                     "child '{}' is quarantined: more than {} restarts within {}, or two fatal errors; the last failure: {}",
@@ -74,16 +71,16 @@ final class CrashRestarts {
                     intensity.maxRestarts(),
                     intensity.within(),
                     last == null ? "none" : last.summary());
-            host.events.quarantined(child.record);
+            host.events.quarantined(child.record());
             host.forget(child, null);
         });
     }
 
     private void afterBackOff(RunningChild next, long delayMillis) {
         Runnable start = () -> host.onControl(next, current -> {
-            if (current.stage == HostedChild.Stage.BACKING_OFF) {
-                current.stage = HostedChild.Stage.STARTING;
-                next.start(current.record.state(), current.record.spec().shutdown(), host);
+            if (current.is(HostedChild.Stage.BACKING_OFF)) {
+                current.startsAgain();
+                next.start(current.record().state(), current.record().spec().shutdown(), host);
             }
         });
         if (delayMillis == 0) {

@@ -61,8 +61,8 @@ final class DueRuns {
 
     private void setAlarm(HostedChild child, long earliest) {
         forget(child);
-        boolean ready = child.stage == HostedChild.Stage.RUNNING && child.inRun != child.process;
-        PlannedRun first = ready ? RunPlanner.first(child.record.spec()) : null;
+        boolean ready = child.is(HostedChild.Stage.RUNNING) && child.inRun != child.process();
+        PlannedRun first = ready ? RunPlanner.first(child.record().spec()) : null;
         if (first != null) {
             child.alarm = new Alarm(Math.max(first.next(), earliest), child);
             alarms.add(child.alarm);
@@ -79,7 +79,8 @@ final class DueRuns {
     }
 
     boolean keepsAwake(HostedChild child) {
-        return child.inRun == child.process || RunPlanner.isDue(child.record.spec(), time.epochMillis() + awakeMillis);
+        return child.inRun == child.process()
+                || RunPlanner.isDue(child.record().spec(), time.epochMillis() + awakeMillis);
     }
 
     private void setTimer() {
@@ -118,20 +119,21 @@ final class DueRuns {
     }
 
     private void runDue(HostedChild child, long now) {
-        PlannedRun run = RunPlanner.first(child.record.spec());
-        if (run == null || run.next() > now || child.stage != HostedChild.Stage.RUNNING) {
+        PlannedRun run = RunPlanner.first(child.record().spec());
+        if (run == null || run.next() > now || !child.is(HostedChild.Stage.RUNNING)) {
             setAlarm(child);
         } else if (child.inRun == null && RunPlanner.isSkipped(run, now)) { // else a crash interrupted the run
-            child.inRun = child.process;
+            child.inRun = child.process();
             PlannedRun next = RunPlanner.skip(run, now);
             logMissed(child, run, next);
             record(child, spec -> spec.runs().contains(run) ? spec.withRun(next) : spec);
         } else {
             PastRun over = new PastRun(run.next(), now, now, null);
-            RunPlanner.ended(child.record.spec(), run, over, null); // if this fails, the run would be repeated for ever
-            child.inRun = child.process;
+            RunPlanner.ended(
+                    child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
+            child.inRun = child.process();
             child.touchedMillis = time.millis();
-            child.process.run(new GivenRun(this, child, child.process, run));
+            child.process().run(new GivenRun(this, child, child.process(), run));
         }
     }
 
@@ -162,7 +164,7 @@ final class DueRuns {
 
         @Override
         public boolean isPlanned() {
-            StoredSpec spec = child.record.spec();
+            StoredSpec spec = child.record().spec();
             return !spec.paused() && spec.runs().contains(run);
         }
 

@@ -40,11 +40,11 @@ public final class Fencing {
         keep = newKeep;
         List<CompletableFuture<?>> stops = new ArrayList<>();
         for (HostedChild child : host.all()) {
-            if (child.stage == HostedChild.Stage.BACKING_OFF) {
+            if (child.is(HostedChild.Stage.BACKING_OFF)) {
                 host.forget(child, null);
-            } else if (child.stage != HostedChild.Stage.LEAVING) {
+            } else if (!child.leaving()) {
                 stops.add(stop(child, StopReason.FENCED, newKeep));
-            } else if (!child.abandoned && !child.process.giveUpStop()) {
+            } else if (!child.abandoned() && !child.process().giveUpStop()) {
                 // a child whose stop is given up stays here, and then stopIfActive is called
                 stops.add(endProcess(child, StopReason.FENCED, newKeep));
             }
@@ -67,7 +67,7 @@ public final class Fencing {
     /** Allows children to run and to start again. */
     public void end() {
         keep = null;
-        host.all().forEach(child -> child.process.wake());
+        host.all().forEach(child -> child.process().wake());
     }
 
     /** Stops an instance that was replaced by another one. */
@@ -76,7 +76,7 @@ public final class Fencing {
     }
 
     private CompletableFuture<?> stop(HostedChild child, StopReason reason, BiConsumer<ChildRecord, byte[]> keeper) {
-        child.stage = HostedChild.Stage.LEAVING;
+        child.leaves();
         return endProcess(child, reason, keeper)
                 .whenCompleteAsync(
                         (stopped, failure) -> {
@@ -90,15 +90,15 @@ public final class Fencing {
     private CompletableFuture<?> endProcess(
             HostedChild child, StopReason reason, BiConsumer<ChildRecord, byte[]> keeper) {
         child.mailbox.seal(null);
-        child.process.giveUpCheckpoint();
-        return child.process
-                .stop(reason, reason == StopReason.FENCED, child.record.spec().shutdown(), null)
+        child.process().giveUpCheckpoint();
+        return child.process()
+                .stop(reason, reason == StopReason.FENCED, child.record().spec().shutdown(), null)
                 .thenAcceptAsync(
                         stopped -> {
                             host.abandoned.report(child, stopped);
                             byte[] state = stopped.state();
                             if (state != null) {
-                                keeper.accept(child.record, state);
+                                keeper.accept(child.record(), state);
                             }
                         },
                         threads.control());

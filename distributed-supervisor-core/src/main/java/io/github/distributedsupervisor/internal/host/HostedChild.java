@@ -16,11 +16,15 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A child on this node, with all its restarts here. Changed only on the control thread; other threads may read it. */
+/**
+ * A child on this node, with all its restarts here. Its stage changes only through the methods of this class, which
+ * throw an {@link IllegalStateException} in a wrong order. Changed only on the control thread; other threads may read
+ * it.
+ */
 public final class HostedChild {
 
     /** What this node is doing with the child. */
-    public enum Stage {
+    enum Stage {
         /** {@code onStart} runs, or its success is being written into the record. */
         STARTING,
         /** Handles messages. */
@@ -33,18 +37,18 @@ public final class HostedChild {
         LEAVING
     }
 
-    static final long NOT_OPEN = Long.MIN_VALUE;
+    private static final long NOT_OPEN = Long.MIN_VALUE;
 
     public final String name;
     public final Mailbox mailbox;
-    public volatile ChildRecord record;
-    public volatile Stage stage = Stage.STARTING;
-    volatile RunningChild process;
+    private volatile ChildRecord record;
+    private volatile Stage stage = Stage.STARTING;
+    private volatile RunningChild process;
     volatile long touchedMillis;
     private volatile int partition = -1;
     private StartReason startReason;
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
-    long openedAtMillis = NOT_OPEN;
+    private long openedAtMillis = NOT_OPEN;
     /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */
     @Nullable
     ChildRecord last;
@@ -66,14 +70,13 @@ public final class HostedChild {
     private @Nullable RunningChild toldEnd;
 
     /** What follows from its own end, if it ended while it was being stopped. Run when that stop is given up. */
-    @Nullable
-    Runnable missedEnd;
+    private @Nullable Runnable missedEnd;
 
-    boolean superseded;
+    private boolean superseded;
     /** Whether it ignored its interruption when it was stopped. */
-    public volatile boolean abandoned;
+    private volatile boolean abandoned;
     /** Whether it has left this node. A change of its record may still be in progress. */
-    boolean gone;
+    private boolean gone;
 
     // these lists are empty most of the time, and then take no memory
     private List<Consumer<NodeReply>> startWaiters = List.of();
@@ -88,6 +91,105 @@ public final class HostedChild {
         this.startReason = startReason;
         this.mailbox = mailbox;
         this.process = process;
+    }
+
+    public ChildRecord record() {
+        return record;
+    }
+
+    RunningChild process() {
+        return process;
+    }
+
+    boolean is(Stage asked) {
+        return stage == asked;
+    }
+
+    /** Whether it is being stopped, moved or put to sleep, or has left. */
+    public boolean leaving() {
+        return stage == Stage.LEAVING;
+    }
+
+    /** Whether it ignored its interruption when it was stopped. */
+    public boolean abandoned() {
+        return abandoned;
+    }
+
+    boolean gone() {
+        return gone;
+    }
+
+    /** Its start is in the record, and it begins to handle messages. */
+    void opens(long nowMillis) {
+        move(Stage.RUNNING, is(Stage.STARTING));
+        openedAtMillis = nowMillis;
+        touchedMillis = nowMillis;
+    }
+
+    /** Its process has ended or has failed to start. Returns for how many milliseconds it handled messages. */
+    long ends(long nowMillis) {
+        move(Stage.ENDING, is(Stage.STARTING) || is(Stage.RUNNING));
+        long ranMillis = openedAtMillis == NOT_OPEN ? 0 : nowMillis - openedAtMillis;
+        openedAtMillis = NOT_OPEN;
+        return ranMillis;
+    }
+
+    /** Its end is in the record. {@link Fencing} may have begun to stop it while that was written. */
+    void backsOff(RunningChild next) {
+        move(Stage.BACKING_OFF, is(Stage.ENDING) || leaving());
+        process = next;
+    }
+
+    /** Its back-off is over. */
+    void startsAgain() {
+        move(Stage.STARTING, is(Stage.BACKING_OFF));
+    }
+
+    /** It begins to leave this node, which is possible in every stage. */
+    void leaves() {
+        stage = Stage.LEAVING;
+    }
+
+    /** It has ended by itself while it was being stopped. {@link #stays} returns what follows from that. */
+    void endsWhileLeaving(Runnable follows) {
+        move(Stage.LEAVING, leaving());
+        missedEnd = follows;
+    }
+
+    /** Its stop was given up. Returns what follows from its own end in the meantime; null if it has not ended. */
+    @Nullable
+    Runnable stays() {
+        move(Stage.RUNNING, leaving());
+        Runnable missed = missedEnd;
+        missedEnd = null;
+        return missed;
+    }
+
+    /** It is no longer on this node. */
+    void hasLeft() {
+        leaves();
+        gone = true;
+    }
+
+    /** It has ignored its interruption. Returns true only the first time. */
+    boolean abandon() {
+        boolean first = !abandoned;
+        abandoned = true;
+        return first;
+    }
+
+    /** Another node has changed its record. Returns true only the first time. */
+    boolean supersede() {
+        boolean first = !superseded;
+        superseded = true;
+        return first;
+    }
+
+    private void move(Stage next, boolean allowed) {
+        if (!allowed) {
+            throw new IllegalStateException("child '" + name + "' cannot go from " + stage + " to " + next);
+        }
+        stage = next;
     }
 
     /** Whether the listeners must be told that the current process has ended. Returns true only once for each. */

@@ -34,14 +34,16 @@ public final class RecordRepair {
     /** Writes the record of a child of this node again, unless a newer instance exists. */
     public void rewriteRecord(String name, long incarnation) {
         HostedChild child = host.find(name);
-        if (child == null || !child.settled() || child.record.incarnation() != incarnation) {
+        if (child == null || !child.settled() || child.record().incarnation() != incarnation) {
             return;
         }
         context.registry()
                 .readUntilAnswered(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
-                            if (failure == null && child.settled() && child.record.incarnation() == incarnation) {
+                            if (failure == null
+                                    && child.settled()
+                                    && child.record().incarnation() == incarnation) {
                                 rewriteOver(child, record);
                             }
                         },
@@ -49,29 +51,17 @@ public final class RecordRepair {
     }
 
     private void rewriteOver(HostedChild child, @Nullable ChildRecord record) {
-        if (record != null && record.incarnation() >= child.record.incarnation()) {
-            if (record.incarnation() > child.record.incarnation()
+        if (record != null && record.incarnation() >= child.record().incarnation()) {
+            if (record.incarnation() > child.record().incarnation()
                     || !record.hostedBy(context.directory().self())) {
                 host.fencing.stopSilently(child);
                 return;
             }
-            if (record.revision() >= child.record.revision()) {
+            if (record.revision() >= child.record().revision()) {
                 return;
             }
         }
-        child.inTurn(() -> context.registry()
-                .compareAndSet(
-                        record,
-                        child.record.rewrittenOver(record, context.time().epochMillis()))
-                .whenCompleteAsync(
-                        (outcome, failure) -> {
-                            ChildRecord current = outcome == null ? null : outcome.current();
-                            if (outcome != null && outcome.applied() && current != null) {
-                                child.recorded(current, host.catalog);
-                            }
-                            child.turnIsOver();
-                        },
-                        context.threads().control()));
+        host.writer.rewrite(child, record, context.time());
     }
 
     /**
@@ -80,17 +70,10 @@ public final class RecordRepair {
      */
     public void continueAs(ChildRecord record) {
         HostedChild child = host.find(record.name());
-        if (child == null || !child.settled() || child.record.incarnation() >= record.incarnation()) {
+        if (child == null || !child.settled() || child.record().incarnation() >= record.incarnation()) {
             return;
         }
-        if (RecordWriter.wasMerged(child.record, record)) {
-            child.inTurn(() -> {
-                if (RecordWriter.wasMerged(child.record, record)) {
-                    host.continueAs(child, record);
-                }
-                child.turnIsOver();
-            });
-        } else {
+        if (!host.writer.adopt(child, record)) {
             host.fencing.stopSilently(child);
         }
     }
@@ -98,7 +81,7 @@ public final class RecordRepair {
     /** Stops a child of this node whose record names another instance. */
     public void stopObsolete(String name, long incarnation) {
         HostedChild child = host.find(name);
-        if (child != null && child.settled() && child.record.incarnation() == incarnation) {
+        if (child != null && child.settled() && child.record().incarnation() == incarnation) {
             host.fencing.stopSilently(child);
         }
     }

@@ -51,7 +51,7 @@ final class StuckChildren {
             if (child == null) {
                 continue;
             }
-            RunningChild process = child.process;
+            RunningChild process = child.process();
             int step = process.currentStep();
             if (step == 0) {
                 continue;

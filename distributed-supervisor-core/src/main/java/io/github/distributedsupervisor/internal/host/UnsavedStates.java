@@ -179,11 +179,11 @@ public final class UnsavedStates {
     /** Merges the last state of an instance that ran on the other side of a split into the child of this node. */
     public void tell(String name, byte[] state, byte @Nullable [] common, Consumer<NodeReply> replyTo) {
         HostedChild child = host.find(name);
-        if (child == null || child.stage != HostedChild.Stage.RUNNING) {
+        if (child == null || !child.is(HostedChild.Stage.RUNNING)) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
-        child.process.mergeState(state, Arrays.equals(common, child.record.state()) ? common : null);
-        replyTo.accept(NodeReply.ok(child.record.incarnation()));
+        child.process().mergeState(state, Arrays.equals(common, child.record().state()) ? common : null);
+        replyTo.accept(NodeReply.ok(child.record().incarnation()));
     }
 }

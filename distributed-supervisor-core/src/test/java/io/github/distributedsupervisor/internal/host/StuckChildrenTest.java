@@ -98,7 +98,7 @@ class StuckChildrenTest {
 
     @Test
     void countsStuckChildAndLogsStackOnce() {
-        await().until(() -> child.process.currentStep() != 0);
+        await().until(() -> child.process().currentStep() != 0);
         Logger logger = (Logger) LoggerFactory.getLogger(StuckChildren.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
@@ -131,10 +131,10 @@ class StuckChildrenTest {
                 0,
                 Map.of());
         child.mailbox.offer(new Delivery(call, Long.MAX_VALUE, reply -> {}));
-        await().until(child.process::awaitsAnswer);
+        await().until(child.process()::awaitsAnswer);
 
         countAt(0);
-        child.process.wake(); // as another message does
+        child.process().wake(); // as another message does
         assertThat(countAt(LONG_MILLIS)).isOne();
     }
 
@@ -151,16 +151,16 @@ class StuckChildrenTest {
 
     @Test
     void childThatContinuesIsNotCounted() throws Exception {
-        await().until(() -> child.process.currentStep() != 0);
+        await().until(() -> child.process().currentStep() != 0);
         countAt(0);
         assertThat(countAt(LONG_MILLIS)).isOne();
         gate.countDown();
         started.await();
-        await().until(() -> child.process.currentStep() == 0);
+        await().until(() -> child.process().currentStep() == 0);
         assertThat(countAt(LONG_MILLIS + 1)).isZero();
 
-        child.process.stop(StopReason.TERMINATED, false, Shutdown.infinity(), null);
-        await().until(() -> child.process.currentStep() != 0);
+        child.process().stop(StopReason.TERMINATED, false, Shutdown.infinity(), null);
+        await().until(() -> child.process().currentStep() != 0);
         assertThat(countAt(3 * LONG_MILLIS)).isZero();
         assertThat(countAt(4 * LONG_MILLIS)).isOne();
     }

@@ -67,7 +67,7 @@ public final class Faults {
 
     private static ChildRecord recordOf(DistributedSupervisor supervisor, String child) {
         ChildHost host = part(supervisor, "host");
-        return Objects.requireNonNull(host.find(child)).record;
+        return Objects.requireNonNull(host.find(child)).record();
     }
 
     /** Starts a child from an outdated record, so that it cannot change the stored one. */

@@ -286,7 +286,7 @@ final class Referee {
             children += live ? 1 : 0;
         }
         long counted = cluster.members().stream()
-                .mapToLong(node -> node.host().catalog.counts().total())
+                .mapToLong(node -> node.host().catalog().counts().total())
                 .sum();
         return counted == children ? null : "the nodes count wrongly: " + counted + " of " + children + " children";
     }

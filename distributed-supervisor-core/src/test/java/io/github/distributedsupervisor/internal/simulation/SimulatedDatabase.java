@@ -66,7 +66,9 @@ final class SimulatedDatabase {
             connect();
             int luck = simulation.calm() ? 100 : simulation.random.nextInt(100);
             if (luck == 0) {
-                simulation.after(simulation.between(0, 6_000), () -> simulation.trace(node, "has a late statement:", statement.get()));
+                simulation.after(
+                        simulation.between(0, 6_000),
+                        () -> simulation.trace(node, "has a late statement:", statement.get()));
                 throw SimulatedTransport.NO_ANSWER;
             }
             T result = statement.get();

@@ -1,0 +1,93 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.decisions.LocalChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What the coordinator may ask of the children of this node. */
+public interface Host {
+
+    // ---- any thread
+
+    /** Puts a message into a child's mailbox, or refuses it. */
+    void deliver(Envelope envelope, Consumer<Reply> replyTo);
+
+    @Nullable
+    HostedChild find(String name);
+
+    int count();
+
+    /** The records of this node's children, as it knows them. */
+    List<ChildRecord> records();
+
+    /** Runs an action for each child, without copying them into a list. */
+    void eachChild(Consumer<HostedChild> action);
+
+    List<LocalChild> snapshot();
+
+    /** Like {@link #snapshot()}, but only of the children with these names. */
+    List<LocalChild> snapshot(Set<String> names);
+
+    /**
+     * Whether no child with this name is here. Checked before a record is removed, because a child may have arrived
+     * since that was decided.
+     */
+    boolean hasNothingOf(String name);
+
+    /** Whether the instance of this record, which has ended, ran on this node. */
+    boolean hadLast(ChildRecord record);
+
+    /**
+     * Makes sure that an instance which was assigned to this node does not start here any more. Returns false when a
+     * child with this name is already here.
+     */
+    boolean renounce(ChildRecord record);
+
+    /** Completes when this node had its lease at the time of the call. It may never complete. */
+    CompletableFuture<@Nullable Void> confirmation();
+
+    /** Looks for stuck children, at most every 5 seconds. Must not run on two threads at the same time. */
+    void lookForStuckChildren();
+
+    ChildCatalog catalog();
+
+    ColdStart coldStart();
+
+    // ---- control thread
+
+    /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
+    void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo);
+
+    /**
+     * Changes the record of a child after its earlier changes are written, then runs an action.
+     *
+     * @param otherwise runs instead when the change was not written
+     */
+    void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise);
+
+    /** Changes the planned runs of a child. */
+    void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise);
+
+    /** See {@link ChildStops#terminate}. */
+    void terminate(String name, @Nullable UUID start, long incarnation, Consumer<NodeReply> replyTo);
+
+    /** See {@link ChildStops#release}. */
+    void release(String name, long incarnation, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo);
+
+    /** See {@link HandOffQueue#add}. */
+    void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff);
+
+    /** Puts children to sleep that have been idle for the time in their spec. */
+    void passivateIdle();
+}
