@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -183,8 +184,9 @@ final class Console {
         String status = text(request, "status");
         String limit = text(request, "limit");
         String events = text(request, "events");
-        return found(endpoint.summary(
-                text(request, "supervisor"),
+        String supervisor = text(request, "supervisor");
+        Supplier<@Nullable Summary> ofCluster = () -> endpoint.summary(
+                supervisor,
                 null,
                 text(request, "contains"),
                 status == null ? null : ChildStatus.valueOf(status.toUpperCase(Locale.ROOT)),
@@ -193,7 +195,8 @@ final class Console {
                 limit == null ? null : Integer.valueOf(limit),
                 text(request, "after"),
                 events == null ? null : Integer.valueOf(events),
-                text(request, "sort")));
+                text(request, "sort"));
+        return found(RoleViews.withRole(supervisors.find(supervisor), ofCluster));
     }
 
     private Answer tell(String topic, WebRequest request) {

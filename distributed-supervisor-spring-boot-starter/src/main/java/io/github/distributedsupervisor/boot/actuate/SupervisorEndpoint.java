@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
@@ -72,7 +73,8 @@ public final class SupervisorEndpoint {
     }
 
     /**
-     * Shows the nodes, the number of children, and one page of children.
+     * Shows the nodes, the number of children, and one page of children. With {@code cluster.type=database}, the answer
+     * on the web also has the {@code role} of this node; a standby shows no children.
      *
      * @param supervisor the name of the supervisor; by default the first one
      * @param prefix the names of the children start with this
@@ -271,7 +273,7 @@ public final class SupervisorEndpoint {
      * @param node id, name or address of the node
      * @param action {@code drain}; {@code undrain}, which lets the node accept children again; or
      *     {@code accept-losses}, which declares that the missing nodes will not come back. A majority is then
-     *     calculated from the nodes that are left
+     *     calculated from the nodes that are left, and a standby takes over
      * @param supervisor the name of the supervisor; by default the first one
      * @param security the user; Spring Boot sets it
      * @return the result. The status is 404 when there is no such node. It is 409 when no other node could run the
@@ -364,7 +366,12 @@ public final class SupervisorEndpoint {
     }
 
     static Optional<SupervisorNode> nodeOf(DistributedSupervisor supervisor, String text) {
-        return supervisor.nodes().stream().filter(node -> node.isCalled(text)).findFirst();
+        // a standby is not among the nodes, but an operator must reach it to accept losses
+        Stream<SupervisorNode> self = supervisor.operations().role().stream()
+                .map(role -> supervisor.operations().local().node());
+        return Stream.concat(supervisor.nodes().stream(), self)
+                .filter(node -> node.isCalled(text))
+                .findFirst();
     }
 
     private static boolean isName(String text) {

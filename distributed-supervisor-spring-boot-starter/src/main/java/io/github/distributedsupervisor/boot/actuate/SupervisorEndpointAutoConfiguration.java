@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.actuate;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
@@ -27,6 +28,12 @@ class SupervisorEndpointAutoConfiguration {
     @ConditionalOnMissingBean
     SupervisorEndpoint supervisorEndpoint(ApplicationContext context) {
         return SupervisorEndpoint.create(context);
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = SupervisorEndpoint.class, exposure = EndpointExposure.WEB)
+    SupervisorWebExtension supervisorWebExtension(ApplicationContext context, SupervisorEndpoint endpoint) {
+        return new SupervisorWebExtension(Supervisors.of(context), endpoint);
     }
 
     @Configuration(proxyBeanMethods = false)

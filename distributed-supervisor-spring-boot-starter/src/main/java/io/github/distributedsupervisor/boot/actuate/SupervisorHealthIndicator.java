@@ -4,8 +4,11 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -25,6 +28,12 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
     static final Status STORE_BEHIND =
             new Status("STORE_BEHIND", "Children go on, but the store does not have their last changes");
 
+    /** A standby is ready, or an update to another version of Hazelcast would never begin. */
+    static final Status STANDBY = new Status("STANDBY", "This node runs no children until it takes over");
+
+    /** The detail that exists only where the database decides which nodes run children. */
+    static final String ROLE = "role";
+
     private final Supervisors supervisors;
 
     SupervisorHealthIndicator(Supervisors supervisors) {
@@ -36,14 +45,38 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
     protected void doHealthCheck(Health.Builder builder) {
         boolean serves = true;
         boolean stored = true;
+        boolean anyStandby = false;
         for (DistributedSupervisor supervisor : supervisors.all()) {
             NodeReport report = supervisor.operations().local();
-            serves &= !report.leaving() && report.lease().held();
+            Optional<NodeRole> role = supervisor.operations().role();
+            boolean standby =
+                    role.filter(each -> each.kind() == NodeRole.Kind.STANDBY).isPresent();
+            anyStandby |= standby;
+            serves &= !report.leaving() && (standby || report.lease().held());
             stored &= report.store().behindSince() == null;
-            builder.withDetail(
-                    supervisor.name(), details(report, supervisor.statistics().audit()));
+            Map<String, Object> details =
+                    details(report, supervisor.statistics().audit());
+            role.ifPresent(each -> details.put(ROLE, details(each)));
+            builder.withDetail(supervisor.name(), details);
         }
-        builder.status(!serves ? Status.OUT_OF_SERVICE : stored ? Status.UP : STORE_BEHIND);
+        builder.status(!serves ? Status.OUT_OF_SERVICE : anyStandby ? STANDBY : stored ? Status.UP : STORE_BEHIND);
+    }
+
+    private static Map<String, Object> details(NodeRole role) {
+        Map<String, Object> details = new TreeMap<>();
+        details.put("kind", role.kind());
+        details.put("since", role.since());
+        details.put("reason", role.reason());
+        details.put("term", role.term());
+        details.put("address", role.address());
+        details.put("active-nodes", role.activeNodes());
+        if (role.remaining() != null) {
+            details.put("remaining", role.remaining().truncatedTo(ChronoUnit.MILLIS));
+        }
+        if (role.databaseProblem() != null) {
+            details.put("database-problem", role.databaseProblem());
+        }
+        return details;
     }
 
     private static Map<String, Object> details(NodeReport report, AuditReport audit) {
@@ -76,7 +109,7 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
                 "Whether this node gives its children away; then it is out of service.",
                 (report, audit) -> report.leaving()),
         LEASE(
-                "Whether enough other nodes confirm this one; else it runs no children and is out of service.",
+                "Whether enough other nodes confirm this one; else it runs no children and, unless it is a standby, is out of service.",
                 (report, audit) -> report.lease().held()),
         NEEDED(
                 "How many nodes must be together for children to run, this one included.",

@@ -23,6 +23,11 @@ enum SupervisorMeter {
     MAILBOX_SIZE(
             "mailbox.size", Kind.GAUGE, "Messages that wait for children of this node.", SupervisorMeter.CHILD_TYPE),
     NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
+    ROLE(
+            "role",
+            Kind.GAUGE,
+            "1 for the role that this node has, 0 for the others. Only with cluster.type=database.",
+            "role"),
     CHILD_STARTS(
             "child.starts",
             Kind.COUNTER,

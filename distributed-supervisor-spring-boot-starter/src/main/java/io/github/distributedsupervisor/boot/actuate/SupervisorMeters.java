@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -64,6 +65,12 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 UNKNOWN_TYPE,
                 ChildStatus.UNREADABLE.name().toLowerCase(Locale.ROOT));
         SupervisorMeter.NODES.gauge(registry, supervisor, each -> each.nodes().size(), name);
+        if (supervisor.operations().role().isPresent()) {
+            for (NodeRole.Kind kind : NodeRole.Kind.values()) {
+                String role = kind.name().toLowerCase(Locale.ROOT);
+                SupervisorMeter.ROLE.gauge(registry, supervisor, each -> has(each, kind) ? 1 : 0, name, role);
+            }
+        }
         SupervisorMeter.STORE_UNSAVED.gauge(
                 registry, recent, report -> report.get().store().unsaved(), name);
         SupervisorMeter.RECORDS_UNCONVERTED.gauge(
@@ -77,6 +84,14 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().missing(), "missing");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().duplicate(), "duplicate");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().orphan(), "orphan");
+    }
+
+    private static boolean has(DistributedSupervisor supervisor, NodeRole.Kind kind) {
+        return supervisor
+                .operations()
+                .role()
+                .filter(role -> role.kind() == kind)
+                .isPresent();
     }
 
     private static double count(NodeReport report, String type, ChildStatus status) {

@@ -10,9 +10,14 @@ import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts the children that beans and properties declare. Every node tries to start each child, and
- * one node succeeds. The application does not wait for this when it starts.
+ * one node succeeds. The application does not wait for this when it starts. Where the database decides which nodes run
+ * children, a node that is not active waits quietly until it is.
  */
 final class DeclaredChildren {
 
@@ -32,11 +38,15 @@ final class DeclaredChildren {
 
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+    private static final Duration LOOK_AT_ROLE = Duration.ofMillis(200);
 
     private final DistributedSupervisor supervisor;
     private final ChildDeclarations declarations;
     private final Duration firstDelay;
     private final Duration longestDelay;
+    /** The children to start when this node is active. */
+    private final Set<ChildSpec> waiting = new LinkedHashSet<>();
+
     private @Nullable ScheduledThreadPoolExecutor executor;
 
     DeclaredChildren(DistributedSupervisor supervisor, ChildDeclarations declarations) {
@@ -66,6 +76,37 @@ final class DeclaredChildren {
         started.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         executor = started;
         declarations.specs().forEach(spec -> attempt(spec, firstDelay));
+        if (role() != null) {
+            later(this::followRole, LOOK_AT_ROLE);
+        }
+    }
+
+    private NodeRole.@Nullable Kind role() {
+        return supervisor.operations().role().map(NodeRole::kind).orElse(null);
+    }
+
+    /** A standby declares its permanent children anew, like a new process. The others may have done their work. */
+    private void followRole() {
+        later(this::followRole, LOOK_AT_ROLE);
+        NodeRole.Kind role = role();
+        List<ChildSpec> due = new ArrayList<>();
+        synchronized (this) {
+            if (role == NodeRole.Kind.STANDBY) {
+                declarations.specs().stream()
+                        .filter(spec -> spec.restart() == Restart.PERMANENT)
+                        .forEach(waiting::add);
+            } else if (role == NodeRole.Kind.ACTIVE) {
+                due.addAll(waiting);
+                waiting.clear();
+            }
+        }
+        for (ChildSpec spec : due) {
+            try {
+                attempt(spec, firstDelay);
+            } catch (InvalidSupervisorSetupException e) {
+                LOGGER.error("Declared child {} cannot start. {}", spec, e.action(), e);
+            }
+        }
     }
 
     synchronized void stop() {
@@ -164,6 +205,12 @@ final class DeclaredChildren {
 
     private synchronized void retry(ChildSpec spec, Duration delay, Throwable cause) {
         if (executor == null) {
+            return;
+        }
+        NodeRole.Kind role = role();
+        if (role != null && role != NodeRole.Kind.ACTIVE) {
+            LOGGER.debug("Declared child {} waits until this node is active", spec, cause);
+            waiting.add(spec);
             return;
         }
         LOGGER.warn("Declared child {} did not start; next attempt in {}", spec, delay, cause);

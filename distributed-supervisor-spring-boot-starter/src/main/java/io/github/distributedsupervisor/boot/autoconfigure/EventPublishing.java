@@ -20,7 +20,9 @@ import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
+import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +96,11 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void nodeDown(SupervisorNode node) {
         publisher.publishEvent(new NodeDownEvent(supervisor, node));
+    }
+
+    @Override
+    public void roleChanged(NodeRole role) {
+        publisher.publishEvent(new RoleChangedEvent(supervisor, role));
     }
 
     @Override

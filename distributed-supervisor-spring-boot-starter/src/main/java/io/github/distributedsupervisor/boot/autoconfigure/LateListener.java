@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -99,6 +100,11 @@ final class LateListener implements SupervisorListener {
     @Override
     public void nodeDown(SupervisorNode node) {
         listener().nodeDown(node);
+    }
+
+    @Override
+    public void roleChanged(NodeRole role) {
+        listener().roleChanged(role);
     }
 
     @Override

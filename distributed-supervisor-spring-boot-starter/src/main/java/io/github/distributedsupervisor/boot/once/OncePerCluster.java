@@ -29,7 +29,8 @@ import java.lang.annotation.Target;
  * phases and dependencies, but no earlier and no later than the supervisor. Its {@code isAutoStartup()} is ignored.
  *
  * <p><b>Quorum.</b> Without {@code distributed-supervisor.min-nodes}, each side of a split network runs the method and
- * starts the bean. With {@code min-nodes: majority} only the larger side does. A node that cannot reach the others
+ * starts the bean. With {@code min-nodes: majority} only the larger side does, and with
+ * {@code cluster.type: database} only the side that the database lists. A node that cannot reach the others
  * starts no more runs and calls {@code stop()}. Another node may take over after a third of
  * {@code distributed-supervisor.lease}. So set a lease that is more than three times as long as {@code stop()} takes.
  *

@@ -1,6 +1,6 @@
 import { address, go, state } from './address.js';
 import { byId, choose, icon, make, swatch, sync, write } from './dom.js';
-import { ACTIONS, STATUSES, children, downtime, newsText, verdict } from './words.js';
+import { ACTIONS, STATUSES, children, downtime, newsText, roleText, verdict } from './words.js';
 
 const link = (changes, text, attributes) => make('a', { href: address(changes), ...attributes }, text);
 
@@ -21,6 +21,8 @@ export function showHealth(summary) {
   }
   write(byId('verdict'), text);
   write(byId('reason'), reason);
+  byId('role').hidden = !summary.role;
+  write(byId('role'), summary.role ? roleText(summary.role, timeOf(summary.role.since)) : '');
   document.title = `${text} · ${summary.name}`;
 }
 
@@ -47,7 +49,7 @@ export function showStatuses({ statuses }) {
   );
 }
 
-export function showNodes({ nodes }, onAsk, onChange) {
+export function showNodes({ nodes, role }, onAsk, onChange) {
   const most = Math.max(1, ...nodes.map((node) => node.children));
   sync(
     byId('nodes'),
@@ -75,7 +77,10 @@ export function showNodes({ nodes }, onAsk, onChange) {
       ].filter(Boolean).join(' · '));
       load.firstChild.style.width = `${(100 * Math.max(0, node.children)) / most}%`;
       load.firstChild.style.setProperty('--owner', card.firstChild.style.getPropertyValue('--owner'));
-      const action = !onChange ? (node.draining ? 'badge' : '') : node.draining ? 'undrain' : nodes.length > 1 ? 'drain' : '';
+      const standby = role?.kind === 'STANDBY';
+      card.lastChild.firstChild.hidden = standby;
+      const other = standby ? 'accept-losses' : nodes.length > 1 ? 'drain' : '';
+      const action = !onChange ? (node.draining ? 'badge' : '') : node.draining ? 'undrain' : other;
       if (card.dataset.action !== action) {
         card.dataset.action = action;
         card.querySelector('.action')?.remove();

@@ -34,7 +34,7 @@ export function statusLabel(status) {
   return make('span', { class: 'status', 'data-tone': tone }, icon(symbol), label);
 }
 
-export function showRows({ items, total, sort, after }) {
+export function showRows({ role, items, total, sort, after }) {
   next = after;
   showColumns(sort);
   sync(
@@ -59,7 +59,8 @@ export function showRows({ items, total, sort, after }) {
   const capped = asked !== sort ? ' In the order of their names, because more than 1,000 match.' : '';
   write(byId('matches'), total ? `${count(total, 'child', 'children')}${isFiltered() ? ' found' : ''}, page ${trail().length + 1} of ${Math.max(1, Math.ceil(total / 50))}.${capped}` : '');
   byId('none').hidden = items.length > 0;
-  write(byId('none'), isFiltered() ? 'No child matches these filters.' : 'There are no children.');
+  write(byId('none'), role?.kind === 'STANDBY' ? 'A standby does not know the children. Open this page on an active node.'
+    : isFiltered() ? 'No child matches these filters.' : 'There are no children.');
   byId('clear').hidden = !isFiltered();
   byId('previous').disabled = !state.after;
   byId('next').disabled = !after;

@@ -26,13 +26,33 @@ export const count = (number, one, many) => `${number.toLocaleString('en')} ${nu
 export const children = (number) => count(number, 'child', 'children');
 const are = (number, what) => `${children(number)} ${number === 1 ? 'is' : 'are'} ${what}`;
 
+const ROLES = {
+  ACTIVE: ['active'],
+  WAITING: ['waiting', 'warn', 'busy', 'This node waits before it starts children'],
+  CUT_OFF: ['cut off', 'bad', 'ill', 'This node has stopped its children'],
+  STANDBY: ['a standby', 'warn', 'waits', 'This node is a standby'],
+};
+
+/** Who is active, and how long this node has waited and will wait. */
+export function roleText({ kind, address, activeNodes, remainingMillis, databaseProblem }, since) {
+  return [
+    `This node, ${address}, has been ${ROLES[kind][0]} since ${since}.`,
+    remainingMillis !== null && `If nothing changes, it waits another ${duration(remainingMillis)}.`,
+    activeNodes.length ? `The database lists as active: ${activeNodes.join(', ')}.` : 'It knows of no active node.',
+    databaseProblem && `Its last statement in the database failed: ${databaseProblem}`,
+  ].filter(Boolean).join(' ');
+}
+
 /** The health of the cluster in one sentence, and what there is to know about it. */
-export function verdict({ lease, unreachable, statuses, children: { total, running }, nodes }) {
+export function verdict({ role, lease, unreachable, statuses, children: { total, running }, nodes }) {
   const of = (status) => statuses[status] ?? 0;
   const away = nodes.filter((node) => node.draining).map((node) => node.name);
   const where = `on ${count(nodes.length, 'node', 'nodes')}${away.length ? `. ${away.join(', ')} ${away.length === 1 ? 'takes' : 'take'} no children` : ''}`;
   const late = total - running - of('PASSIVE') - of('QUARANTINED') - of('UNREADABLE') - of('STOPPING');
   const silent = unreachable.length ? ` ${unreachable.join(', ')} did not answer: what runs there is missing on this page.` : '';
+  if (role && role.kind !== 'ACTIVE') {
+    return [...ROLES[role.kind].slice(1), role.reason];
+  }
   if (!lease.held) {
     return ['bad', 'ill', 'This node runs no children', `${lease.needed} nodes must reach each other for that, and fewer do.${silent}`];
   }
@@ -42,6 +62,9 @@ export function verdict({ lease, unreachable, statuses, children: { total, runni
   }
   if (unreachable.length > 0) {
     return ['warn', 'waits', `${unreachable.join(', ')} did not answer`, 'What runs there is missing on this page.'];
+  }
+  if (role?.databaseProblem) {
+    return ['warn', 'waits', 'This node does not reach the database', role.reason];
   }
   if (late > 0) {
     return ['warn', 'busy', are(late, 'not running yet'), `${running.toLocaleString('en')} of ${total.toLocaleString('en')} run ${where}.`];
@@ -151,6 +174,12 @@ export const ACTIONS = {
     danger: true,
     text: (node, forecast) => `${children(Math.max(0, node.children))} move to the other nodes with their state${expected(forecast)}. The node takes none until you undrain it or start its application again.`,
     done: (name) => `${name} gives its children away.`,
+  },
+  'accept-losses': {
+    label: 'Accept lost nodes',
+    danger: true,
+    text: () => 'This standby takes over without waiting for the nodes that ran the children. Do this only when their processes have certainly ended, or children run twice.',
+    done: (name) => `${name} takes over if the other nodes stay silent.`,
   },
   undrain: {
     label: 'Undrain',

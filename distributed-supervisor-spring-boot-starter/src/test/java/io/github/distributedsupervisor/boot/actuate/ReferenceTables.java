@@ -39,6 +39,10 @@ public final class ReferenceTables {
         for (SupervisorHealthIndicator.Detail detail : SupervisorHealthIndicator.Detail.values()) {
             rows.add(List.of(code(detail.key()), detail.description()));
         }
+        rows.add(List.of(
+                code(SupervisorHealthIndicator.ROLE),
+                "Only with `cluster.type=database`: `kind`, `since`, `reason`, `term`, `address`, `active-nodes`, and"
+                        + " where they apply `remaining` and `database-problem`. A standby has the status `STANDBY`."));
         rows.add(
                 List.of(
                         codes(Arrays.stream(ChildStatus.values())

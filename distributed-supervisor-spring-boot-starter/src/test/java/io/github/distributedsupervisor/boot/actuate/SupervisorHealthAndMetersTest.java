@@ -203,6 +203,7 @@ class SupervisorHealthAndMetersTest {
     @Test
     void metersMatchReferencePage() {
         Set<String> described = Arrays.stream(SupervisorMeter.values())
+                .filter(meter -> meter != SupervisorMeter.ROLE) // exists only in the database mode
                 .map(meter -> meter.meterName() + " " + tags(meter) + " " + meter.description())
                 .collect(Collectors.toSet());
         runner.run(context -> {

@@ -22,12 +22,19 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidArgumentException;
+import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -41,6 +48,7 @@ class DeclaredChildrenTest {
     private static final int A_WHILE = 100;
 
     private final DistributedSupervisor supervisor = mock(DistributedSupervisor.class);
+    private final SupervisorOperations operations = mock(SupervisorOperations.class);
     private final ChildRef ref = mock(ChildRef.class);
     private final ChildAlreadyStartedException alreadyStarted = new ChildAlreadyStartedException(ref);
     private DeclaredChildren children = declared(clerk("clerk-1"));
@@ -57,6 +65,45 @@ class DeclaredChildrenTest {
                 new ChildDeclarations(types).beans(Map.of("clerk-1", List.of(specs))),
                 Duration.ofMillis(1),
                 Duration.ofMillis(4));
+    }
+
+    @BeforeEach
+    void hasNoRole() {
+        when(supervisor.operations()).thenReturn(operations);
+    }
+
+    private static Optional<NodeRole> role(NodeRole.Kind kind) {
+        return Optional.of(new NodeRole(kind, Instant.EPOCH, "", 1, "here", List.of(), null, null));
+    }
+
+    @Test
+    void standbyWaitsQuietlyAndDeclaresPermanentChildrenEachTimeItIsActive(CapturedOutput output) {
+        AtomicReference<NodeRole.Kind> kind = new AtomicReference<>(NodeRole.Kind.STANDBY);
+        AtomicInteger looks = new AtomicInteger();
+        List<String> starts = new CopyOnWriteArrayList<>();
+        when(operations.role()).thenAnswer(call -> {
+            looks.incrementAndGet();
+            return role(kind.get());
+        });
+        when(supervisor.startChildAsync(any())).thenAnswer(call -> {
+            if (kind.get() == NodeRole.Kind.STANDBY) {
+                throw new IllegalStateException("a standby");
+            }
+            starts.add(call.<ChildSpec>getArgument(0).name().orElseThrow());
+            return CompletableFuture.completedFuture(ref);
+        });
+        children = declared(clerk("always"), clerk("once").restart(Restart.TRANSIENT));
+        children.start();
+
+        kind.set(NodeRole.Kind.ACTIVE);
+        await().until(() -> starts.size() == 2);
+        kind.set(NodeRole.Kind.STANDBY);
+        int seen = looks.get();
+        await().until(() -> looks.get() > seen + 1);
+        kind.set(NodeRole.Kind.ACTIVE);
+
+        await().during(Duration.ofMillis(500)).until(() -> starts.equals(List.of("always", "once", "always")));
+        assertThat(output).doesNotContain("did not start");
     }
 
     @AfterEach

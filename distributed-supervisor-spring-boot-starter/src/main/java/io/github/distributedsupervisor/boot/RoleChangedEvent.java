@@ -1,0 +1,11 @@
+package io.github.distributedsupervisor.boot;
+
+import io.github.distributedsupervisor.operations.NodeRole;
+
+/**
+ * This node has become active or a standby, waits, or is cut off. Published only with {@code cluster.type=database}.
+ *
+ * @param supervisor the name of the supervisor
+ * @param role the new role, with its reason
+ */
+public record RoleChangedEvent(String supervisor, NodeRole role) {}
