@@ -5,6 +5,8 @@ import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import io.github.distributedsupervisor.test.internal.witness.Life;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /** Checks whether a cluster has settled: its members know each other, and the running children match the records. */
@@ -21,24 +24,34 @@ final class Settlement {
     private final List<ClusterNode> awake;
     private final Set<Set<Integer>> cuts;
     private final LifeLog log;
+    private final IntPredicate reachesDatabase;
 
-    Settlement(List<ClusterNode> nodes, Set<Integer> paused, Set<Set<Integer>> cuts, LifeLog log) {
+    Settlement(
+            List<ClusterNode> nodes,
+            Set<Integer> paused,
+            Set<Set<Integer>> cuts,
+            LifeLog log,
+            IntPredicate reachesDatabase) {
         this.awake =
                 nodes.stream().filter(node -> !paused.contains(node.index())).toList();
         this.cuts = cuts;
         this.log = log;
+        this.reachesDatabase = reachesDatabase;
     }
 
     /** Describes the first thing that has not settled. Empty when the cluster has settled. */
     String obstacle() {
         try {
             for (List<ClusterNode> side : sides()) {
-                Optional<String> found = apart(side).or(() -> wrong(side)).or(() -> unsafe(side));
+                Optional<String> found = apart(side)
+                        .or(() -> undecided(side))
+                        .or(() -> wrong(side))
+                        .or(() -> unsafe(side));
                 if (found.isPresent()) {
                     return found.get();
                 }
             }
-            return "";
+            return nobodyActive().orElse("");
         } catch (RuntimeException e) {
             return "the records cannot be read: " + e;
         }
@@ -60,6 +73,54 @@ final class Settlement {
         return side.stream()
                 .filter(node -> node.supervisor().nodes().stream().anyMatch(SupervisorNode::local))
                 .toList();
+    }
+
+    private static Optional<NodeRole> roleOf(ClusterNode node) {
+        return node.supervisor().operations().role();
+    }
+
+    /** The nodes that may run children, as far as a database has a say. */
+    private static List<ClusterNode> active(List<ClusterNode> side) {
+        return takingPart(side).stream()
+                .filter(node ->
+                        roleOf(node).map(role -> role.kind() == Kind.ACTIVE).orElse(true))
+                .toList();
+    }
+
+    private static String describe(ClusterNode node, NodeRole role) {
+        return "node " + node.index() + " is " + role.kind() + " and knows the active nodes " + role.activeNodes()
+                + ": " + role.reason();
+    }
+
+    /** Checks that the database lists all nodes of a side or none, except for nodes that do not reach it. */
+    private Optional<String> undecided(List<ClusterNode> side) {
+        int active = active(side).size();
+        for (ClusterNode node : takingPart(side)) {
+            NodeRole role = roleOf(node).orElse(null);
+            if (role != null && !isSettled(role, active, reachesDatabase.test(node.index()))) {
+                return Optional.of(describe(node, role));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isSettled(NodeRole role, int activeOnItsSide, boolean reachesDatabase) {
+        return switch (role.kind()) {
+            case ACTIVE -> role.activeNodes().size() == activeOnItsSide;
+            case WAITING -> false;
+            case CUT_OFF -> !reachesDatabase;
+            case STANDBY -> activeOnItsSide == 0 || !reachesDatabase;
+        };
+    }
+
+    private Optional<String> nobodyActive() {
+        if (!active(awake).isEmpty()) {
+            return Optional.empty();
+        }
+        return takingPart(awake).stream()
+                .filter(node -> reachesDatabase.test(node.index()))
+                .findFirst()
+                .flatMap(node -> roleOf(node).map(role -> "no node is active; " + describe(node, role)));
     }
 
     private static Optional<String> apart(List<ClusterNode> side) {
@@ -110,7 +171,7 @@ final class Settlement {
         List<Life> lives = log.living().stream()
                 .filter(life -> side.stream().anyMatch(node -> node.index() == life.node()))
                 .toList();
-        List<ClusterNode> takingPart = takingPart(side);
+        List<ClusterNode> takingPart = active(side);
         if (takingPart.isEmpty()
                 || takingPart.size()
                         < takingPart

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.NodeSetup;
@@ -40,11 +41,13 @@ public final class SupervisorCluster implements AutoCloseable {
     private final NodeLauncher launcher;
     private final ClusterConfigurer configurer;
     private final boolean overlapAllowed;
+    private final @Nullable Duration outageTolerance;
     /** How long the cluster may take to settle. */
     Duration patience = PATIENCE;
 
     private final String clusterName = "test-" + UUID.randomUUID();
     private final LoopbackNetwork network = new LoopbackNetwork();
+    private final MemoryDatabase database = new MemoryDatabase();
     private final LifeLog log = new LifeLog();
     private final TreeMap<Integer, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterNode> killed = new ArrayList<>();
@@ -53,10 +56,15 @@ public final class SupervisorCluster implements AutoCloseable {
     private final Map<Integer, Duration> wrongClocks = new HashMap<>();
     private int next;
 
-    SupervisorCluster(NodeLauncher launcher, ClusterConfigurer configurer, boolean overlapAllowed) {
+    SupervisorCluster(
+            NodeLauncher launcher,
+            ClusterConfigurer configurer,
+            boolean overlapAllowed,
+            @Nullable Duration outageTolerance) {
         this.launcher = launcher;
         this.configurer = configurer;
         this.overlapAllowed = overlapAllowed;
+        this.outageTolerance = outageTolerance;
     }
 
     /**
@@ -116,6 +124,19 @@ public final class SupervisorCluster implements AutoCloseable {
     }
 
     /**
+     * The database that decides which nodes run children.
+     *
+     * @return the database
+     * @throws IllegalStateException when the cluster has none; see {@link SupervisorClusterTest#database}
+     */
+    public SharedDatabase database() {
+        if (!database.isUsed()) {
+            throw new IllegalStateException("this cluster does not use the test kit's database; set database = true");
+        }
+        return new SharedDatabase(database);
+    }
+
+    /**
      * Starts one more node.
      *
      * @return the new node, which is ready to run children
@@ -145,8 +166,15 @@ public final class SupervisorCluster implements AutoCloseable {
         paused.forEach(other -> log.parted(other, index, Apart.Cause.PAUSE));
         RunningNode running;
         try {
-            running = launcher.launch(
-                    new NodeSetup(index, clusterName, place, () -> network.addressesFor(index), watch, configurer));
+            running = launcher.launch(new NodeSetup(
+                    index,
+                    clusterName,
+                    place,
+                    () -> network.addressesFor(index),
+                    watch,
+                    configurer,
+                    database.connect(index),
+                    outageTolerance));
         } catch (RuntimeException e) {
             network.unplug(index);
             throw e;
@@ -169,6 +197,7 @@ public final class SupervisorCluster implements AutoCloseable {
         paused.remove(index);
         cuts.removeIf(cut -> cut.contains(index));
         node.watch().kill();
+        database.disconnect(index);
         network.unplug(index);
         node.hazelcast().getLifecycleService().terminate();
         killed.add(node);
@@ -220,6 +249,7 @@ public final class SupervisorCluster implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         network.hold(index);
+        database.setPaused(index, true);
     }
 
     /**
@@ -230,6 +260,7 @@ public final class SupervisorCluster implements AutoCloseable {
     public void resume(int index) {
         if (paused.remove(index)) {
             network.release(index);
+            database.setPaused(index, false);
             node(index).watch().resume();
         }
     }
@@ -300,13 +331,14 @@ public final class SupervisorCluster implements AutoCloseable {
      * Waits until the cluster has settled: all nodes that can reach each other form one cluster, and the running
      * children match the records. Each child that should run has exactly one instance, on the node that is in its
      * record. Children that wait for a restart or for a node, sleep, or are in quarantine have none. During a
-     * partition, this applies to each side. Paused nodes are ignored. A node whose supervisor has drained or is closed
+     * partition, this applies to each side. Where a database decides, one side must be active and the others
+     * standbys. Paused nodes are ignored. A node whose supervisor has drained or is closed
      * is only a member of Hazelcast.
      *
      * @throws AssertionError when this takes longer than a minute. The message says what has not settled
      */
     public void awaitSettled() {
-        Settlement settlement = new Settlement(nodes(), paused, cuts, log);
+        Settlement settlement = new Settlement(nodes(), paused, cuts, log, database::isAvailableFor);
         Waiting.until(patience, settlement::obstacle);
         if (cuts.isEmpty() && paused.isEmpty()) {
             log.reunited();
@@ -314,7 +346,7 @@ public final class SupervisorCluster implements AutoCloseable {
     }
 
     /**
-     * Ends all partitions and pauses, waits until the cluster has settled, and checks what ran.
+     * Ends all partitions, pauses and outages, waits until the cluster has settled, and checks what ran.
      * {@link SupervisorClusterTest} calls this after each test method that succeeded.
      *
      * @throws AssertionError when two instances of a child ran at the same time, an incarnation did not grow, or a
@@ -322,6 +354,7 @@ public final class SupervisorCluster implements AutoCloseable {
      */
     public void verify() {
         heal();
+        database.repair();
         Set.copyOf(paused).forEach(this::resume);
         String obstacle = "";
         try {
@@ -329,7 +362,7 @@ public final class SupervisorCluster implements AutoCloseable {
         } catch (AssertionError e) {
             obstacle = String.valueOf(e.getMessage());
         }
-        List<String> wrong = new ArrayList<>(log.violations(overlapAllowed));
+        List<String> wrong = new ArrayList<>(violations());
         if (!obstacle.isEmpty()) {
             wrong.add(obstacle);
         }
@@ -338,7 +371,11 @@ public final class SupervisorCluster implements AutoCloseable {
 
     /** Checks what ran until now, without waiting for anything. */
     void verifyWhatRan() {
-        failOn(log.violations(overlapAllowed));
+        failOn(violations());
+    }
+
+    private List<String> violations() {
+        return log.violations(overlapAllowed && !database.isUsed());
     }
 
     private static void failOn(List<String> wrong) {
@@ -364,6 +401,7 @@ public final class SupervisorCluster implements AutoCloseable {
         all.forEach(node -> node.watch().end());
         all.forEach(node -> node.running().close());
         killed.clear();
+        database.close();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.PlainNodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.SpringNodeLauncher;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class SupervisorClusterBuilder {
     private List<String> properties = List.of();
     private ClusterConfigurer configurer = new ClusterConfigurer() {};
     private boolean overlapAllowed = true;
+    private @Nullable Duration outageTolerance;
 
     SupervisorClusterBuilder() {}
 
@@ -109,12 +111,27 @@ public final class SupervisorClusterBuilder {
     }
 
     /**
+     * Lets a database in memory decide which nodes run children.
+     *
+     * @param tolerance how long children run on without the database; at least three leases
+     * @return this
+     * @see SupervisorClusterTest#database
+     */
+    public SupervisorClusterBuilder database(Duration tolerance) {
+        if (tolerance.isNegative() || tolerance.isZero()) {
+            throw new IllegalArgumentException("the outage tolerance must be positive, but is " + tolerance);
+        }
+        this.outageTolerance = tolerance;
+        return this;
+    }
+
+    /**
      * Starts the nodes, one after the other.
      *
      * @return the cluster, which has settled
      */
     public SupervisorCluster start() {
-        SupervisorCluster cluster = new SupervisorCluster(launcher(), configurer, overlapAllowed);
+        SupervisorCluster cluster = new SupervisorCluster(launcher(), configurer, overlapAllowed, outageTolerance);
         try {
             for (int i = 0; i < nodes; i++) {
                 cluster.start();

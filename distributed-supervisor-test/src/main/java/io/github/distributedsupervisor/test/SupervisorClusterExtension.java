@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -83,6 +84,9 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
                 .classes(wanted.classes())
                 .properties(wanted.properties())
                 .allowOverlapWhilePartitioned(wanted.allowOverlapWhilePartitioned());
+        if (wanted.database()) {
+            builder.database(Duration.ofSeconds(wanted.outageToleranceSeconds()));
+        }
         if (wanted.configurer() != ClusterConfigurer.class) {
             builder.configurer(ReflectionSupport.newInstance(wanted.configurer()));
         }

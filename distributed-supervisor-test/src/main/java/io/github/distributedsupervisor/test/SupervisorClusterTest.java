@@ -74,4 +74,22 @@ public @interface SupervisorClusterTest {
      * @return true by default
      */
     boolean allowOverlapWhilePartitioned() default true;
+
+    /**
+     * Whether a database in memory decides which nodes run children, as with {@code cluster.type=database}. It also
+     * stores the children, and {@link SupervisorCluster#database} makes it unavailable. Two instances of a child are
+     * then an error also during a partition. An application with that setting gets this database without asking,
+     * unless the {@link #properties} set {@code store.type}.
+     *
+     * @return false by default
+     */
+    boolean database() default false;
+
+    /**
+     * With {@link #database}: how long children run on without the database. After the loss of all active nodes, a
+     * standby waits just as long.
+     *
+     * @return at least three leases
+     */
+    int outageToleranceSeconds() default 30;
 }

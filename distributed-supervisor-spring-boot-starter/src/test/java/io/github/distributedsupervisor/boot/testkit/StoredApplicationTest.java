@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterTest;
@@ -16,6 +17,25 @@ class StoredApplicationTest {
     @Import(RoomApplication.class)
     @PropertySource("classpath:stored-application.properties")
     static class Stored {}
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(RoomApplication.class)
+    @PropertySource("classpath:database-application.properties")
+    static class Decided {}
+
+    @Test
+    @SupervisorClusterTest(
+            nodes = 1,
+            classes = Decided.class,
+            properties = "distributed-supervisor.cluster.interface=auto")
+    void applicationInTheDatabaseModeGetsTheDatabaseOfTheTest(SupervisorCluster cluster) {
+        assertThat(storeOf(cluster)).isEqualTo("none");
+
+        cluster.database().makeUnavailable();
+
+        await().until(() ->
+                cluster.supervisor().operations().role().orElseThrow().databaseProblem() != null);
+    }
 
     private static String storeOf(SupervisorCluster cluster) {
         return cluster.node(0)

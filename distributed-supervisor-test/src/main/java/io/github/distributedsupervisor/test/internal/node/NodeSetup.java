@@ -7,11 +7,14 @@ import com.hazelcast.config.TcpIpConfig;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
+import io.github.distributedsupervisor.test.internal.database.DatabaseAccess;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of one node of a test cluster.
@@ -22,6 +25,8 @@ import java.util.function.Supplier;
  * @param addresses returns the addresses that the node can reach now
  * @param watch observes and pauses the children of the node
  * @param configurer makes the changes that the test wants
+ * @param database the way to the database of the test
+ * @param outageTolerance null unless the test asks for the database mode
  */
 public record NodeSetup(
         int index,
@@ -29,7 +34,9 @@ public record NodeSetup(
         LoopbackNetwork.Place place,
         Supplier<List<String>> addresses,
         NodeWatch watch,
-        ClusterConfigurer configurer) {
+        ClusterConfigurer configurer,
+        DatabaseAccess database,
+        @Nullable Duration outageTolerance) {
 
     private static final Map<String, String> PROPERTIES = Map.ofEntries(
             Map.entry("hazelcast.partition.count", "11"),

@@ -49,6 +49,10 @@ public final class PlainNodeLauncher implements NodeLauncher {
                     .minResidency(Duration.ZERO);
             childTypes.forEach(builder::childType);
             setup.configurer().supervisor(builder, setup.index());
+            Duration tolerance = setup.outageTolerance();
+            if (tolerance != null) {
+                builder.store(setup.database().storeOf(builder.name(), tolerance.toMillis()));
+            }
             return new PlainNode(hazelcast, builder.build());
         } catch (RuntimeException e) {
             hazelcast.getLifecycleService().terminate();

@@ -26,6 +26,8 @@ public final class SpringNodeLauncher implements NodeLauncher {
 
     private static final String MANAGEMENT_PORT = "management.server.port";
     private static final String STORE_TYPE = "distributed-supervisor.store.type";
+    private static final String INTERFACE = "distributed-supervisor.cluster.interface";
+    private static final String SOURCE = "supervisor-cluster";
 
     private final List<Class<?>> classes;
     private final List<String> properties;
@@ -87,13 +89,24 @@ public final class SpringNodeLauncher implements NodeLauncher {
         Map<String, Object> own = new HashMap<>();
         own.put("distributed-supervisor.node-name", setup.name());
         own.put("server.port", "0");
-        if (properties.stream().noneMatch(property -> property.strip().startsWith(STORE_TYPE))) {
+        boolean asksForStore = properties.stream()
+                .map(String::strip)
+                .anyMatch(property -> property.startsWith(STORE_TYPE) && !property.endsWith("none"));
+        if (!asksForStore) {
             own.put(STORE_TYPE, "none"); // the configured database may contain real data
+            SpringDatabaseMode.install(context, setup, own, SOURCE);
+        } else if (setup.outageTolerance() != null) {
+            throw new IllegalStateException("the test asks for the test kit's database and also sets " + STORE_TYPE
+                    + ". Remove one of them; for the application's database, set cluster.type=database instead");
+        }
+        if (environment.getProperty(INTERFACE, "").strip().equalsIgnoreCase("auto")) {
+            own.put(INTERFACE, "127.0.0.1"); // this machine may have no private address, or several
+            own.put("distributed-supervisor.cluster.members", "");
         }
         if (environment.containsProperty(MANAGEMENT_PORT)) {
             own.put(MANAGEMENT_PORT, "0");
         }
-        environment.getPropertySources().addFirst(new MapPropertySource("supervisor-cluster", own));
+        environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, own));
         context.getBeanFactory().addBeanPostProcessor(new OfBeans(setup));
         if (context instanceof GenericApplicationContext generic) {
             generic.registerBean(

@@ -1,0 +1,35 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
+
+/**
+ * The database in memory that decides which nodes of a {@link SupervisorCluster} run children, and stores the children.
+ * It keeps its content during an outage. Safe for use by several threads.
+ */
+public final class SharedDatabase {
+
+    private final MemoryDatabase database;
+
+    SharedDatabase(MemoryDatabase database) {
+        this.database = database;
+    }
+
+    /** Lets each statement of each node fail. Children run on for the outage tolerance, and then they stop. */
+    public void makeUnavailable() {
+        database.stop();
+    }
+
+    /**
+     * Lets each statement of one node fail. Its children run on while the other nodes confirm it.
+     *
+     * @param node the number of the node
+     */
+    public void makeUnavailableFor(int node) {
+        database.cutOff(node);
+    }
+
+    /** Ends all outages. */
+    public void makeAvailable() {
+        database.repair();
+    }
+}

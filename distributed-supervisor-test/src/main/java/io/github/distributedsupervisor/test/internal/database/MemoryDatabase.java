@@ -1,0 +1,92 @@
+package io.github.distributedsupervisor.test.internal.database;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The rows of all supervisors, and who can reach them. Each statement is atomic. Safe for use by several threads. */
+public final class MemoryDatabase implements AutoCloseable {
+
+    /** The rows of one supervisor. */
+    static final class Rows {
+        final Map<String, StoredChild> children = new HashMap<>();
+        Group group = Group.NONE;
+    }
+
+    private final Map<String, Rows> bySupervisor = new HashMap<>();
+    private final Map<Integer, DatabaseAccess> processes = new HashMap<>();
+    private final Set<Integer> cutOff = new HashSet<>();
+    private final Set<Integer> paused = new HashSet<>();
+    private final LockFolders lockFolders = new LockFolders();
+    private boolean down;
+
+    /** Returns the access for a new process of a node. */
+    public synchronized DatabaseAccess connect(int node) {
+        DatabaseAccess access = new DatabaseAccess(this, node, lockFolders.ofNextProcess(node));
+        processes.put(node, access);
+        return access;
+    }
+
+    /** Lets no further statement of the node's process through. */
+    public synchronized void disconnect(int node) {
+        processes.remove(node);
+        paused.remove(node);
+    }
+
+    /** While a node is paused, its statements fail. */
+    public synchronized void setPaused(int node, boolean isPaused) {
+        if (isPaused) {
+            paused.add(node);
+        } else {
+            paused.remove(node);
+        }
+    }
+
+    /** Fails the statements of all nodes. */
+    public synchronized void stop() {
+        down = true;
+    }
+
+    /** Fails the statements of one node, also after its next start. */
+    public synchronized void cutOff(int node) {
+        cutOff.add(node);
+    }
+
+    /** Ends all outages. */
+    public synchronized void repair() {
+        down = false;
+        cutOff.clear();
+    }
+
+    /** Whether no outage is in effect for this node. */
+    public synchronized boolean isAvailableFor(int node) {
+        return !down && !cutOff.contains(node);
+    }
+
+    /** Whether a supervisor was built with this database. */
+    public synchronized boolean isUsed() {
+        return !bySupervisor.isEmpty();
+    }
+
+    synchronized void register(String supervisor) {
+        bySupervisor.putIfAbsent(supervisor, new Rows());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an earlier process of the same node has its own object
+    synchronized <T> T run(DatabaseAccess access, String supervisor, Function<Rows, T> statement) {
+        int node = access.node();
+        if (processes.get(node) != access || paused.contains(node) || !isAvailableFor(node)) {
+            throw new IllegalStateException("the test has made the database unavailable for node " + node);
+        }
+        return statement.apply(bySupervisor.computeIfAbsent(supervisor, name -> new Rows()));
+    }
+
+    @Override
+    public synchronized void close() {
+        lockFolders.close();
+    }
+}

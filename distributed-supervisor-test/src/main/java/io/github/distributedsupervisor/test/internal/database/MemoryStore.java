@@ -1,0 +1,179 @@
+package io.github.distributedsupervisor.test.internal.database;
+
+import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.group.FencedStore;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.test.internal.database.MemoryDatabase.Rows;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** The statements of one supervisor on one node, with the same conditions as the SQL of the starter. */
+record MemoryStore(
+        MemoryDatabase database, DatabaseAccess access, String supervisor, long toleranceMillis, Path lockDirectory)
+        implements ClusterDatabase {
+
+    private static final String ONLY_FENCED = "in the database mode, only a listed node may change the store";
+
+    private <T> T run(Function<Rows, T> statement) {
+        return database.run(access, supervisor, statement);
+    }
+
+    @Override
+    public GroupStore openGroup() {
+        return new GroupRow();
+    }
+
+    @Override
+    public FencedStore fencedFor(String node) {
+        return new Fenced(node);
+    }
+
+    @Override
+    public Set<String> names() {
+        return run(rows -> Set.copyOf(rows.children.keySet()));
+    }
+
+    @Override
+    public Map<String, byte[]> load(Collection<String> names) {
+        return run(rows -> {
+            Map<String, byte[]> contents = new HashMap<>();
+            for (String name : names) {
+                StoredChild child = rows.children.get(name);
+                if (child != null) {
+                    contents.put(name, child.content().clone());
+                }
+            }
+            return contents;
+        });
+    }
+
+    @Override
+    public void save(StoredChild child) {
+        throw new UnsupportedOperationException(ONLY_FENCED);
+    }
+
+    @Override
+    public void forget(String name) {
+        throw new UnsupportedOperationException(ONLY_FENCED);
+    }
+
+    private final class GroupRow implements GroupStore {
+
+        private boolean change(Predicate<Group> condition, UnaryOperator<Group> change) {
+            return run(rows -> {
+                boolean matches = condition.test(rows.group);
+                if (matches) {
+                    rows.group = change.apply(rows.group);
+                }
+                return matches;
+            });
+        }
+
+        private Predicate<Group> is(Group expected) {
+            return row -> !row.equals(Group.NONE) && row.isSameChange(expected);
+        }
+
+        @Override
+        public Group read() {
+            return run(rows -> rows.group);
+        }
+
+        @Override
+        public boolean beat(Group expected) {
+            return change(
+                    is(expected),
+                    row -> new Group(
+                            row.term(),
+                            row.beat() + 1,
+                            row.nodes(),
+                            row.waitMillis(),
+                            row.leaseMillis(),
+                            row.toleranceMillis()));
+        }
+
+        @Override
+        public boolean replace(Group expected, Group next) {
+            return change(is(expected), row -> next);
+        }
+
+        @Override
+        public boolean replaceIfStill(Group expected, Group next) {
+            return change(is(expected).and(row -> row.beat() == expected.beat()), row -> next);
+        }
+
+        @Override
+        public boolean insert(Group first) {
+            return change(Group.NONE::equals, row -> first);
+        }
+
+        @Override
+        public boolean hasChildren() {
+            return run(rows -> !rows.children.isEmpty());
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private final class Fenced implements FencedStore {
+
+        private final String node;
+
+        Fenced(String node) {
+            this.node = node;
+        }
+
+        @Override
+        public Set<String> names() {
+            return MemoryStore.this.names();
+        }
+
+        @Override
+        public Map<String, byte[]> load(Collection<String> names) {
+            return MemoryStore.this.load(names);
+        }
+
+        @Override
+        public Map<String, Version> versions() {
+            return run(rows -> {
+                Map<String, Version> versions = new HashMap<>();
+                rows.children.forEach((name, child) ->
+                        versions.put(name, new Version(child.incarnation(), child.revision(), child.removed())));
+                return versions;
+            });
+        }
+
+        @Override
+        public void save(StoredChild child) {
+            run(rows -> {
+                if (!rows.group.lists(node)) {
+                    throw new IllegalStateException(
+                            "the database has refused the save, because it does not list the node " + node
+                                    + " as active");
+                }
+                return rows.children.merge(child.name(), child, (old, next) -> isNewer(old, next) ? old : next);
+            });
+        }
+
+        private boolean isNewer(StoredChild one, StoredChild other) {
+            return one.incarnation() > other.incarnation()
+                    || (one.incarnation() == other.incarnation() && one.revision() > other.revision());
+        }
+
+        @Override
+        public void forget(String name) {
+            run(rows -> {
+                StoredChild child = rows.children.get(name);
+                return child != null && child.removed() && rows.group.lists(node) && rows.children.remove(name, child);
+            });
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.github.distributedsupervisor.test.internal.node;
+
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.group.Group;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
+
+/** Lets the database of the test decide where an application would let its own database decide. */
+final class SpringDatabaseMode {
+
+    private static final String TYPE = "distributed-supervisor.cluster.type";
+    private static final String TOLERANCE = "distributed-supervisor.cluster.outage-tolerance";
+    /** By its name, because the starter's tests depend on this module. */
+    private static final String CUSTOMIZER = "io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer";
+
+    private SpringDatabaseMode() {}
+
+    /**
+     * Hides the mode from the starter, which would look for a DataSource.
+     *
+     * @param own the properties of the test kit, which have the highest precedence
+     * @param ownName the name of their source
+     */
+    static void install(
+            ConfigurableApplicationContext context, NodeSetup setup, Map<String, Object> own, String ownName) {
+        own.put(TYPE, "network");
+        own.put(TOLERANCE, "");
+        own.put("distributed-supervisor.cluster.lock-directory", "");
+        if (!ClassUtils.isPresent(CUSTOMIZER, context.getClassLoader())) {
+            return;
+        }
+        Class<?> type = ClassUtils.resolveClassName(CUSTOMIZER, context.getClassLoader());
+        Object identity = new Object();
+        InvocationHandler customizer = (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(identity, arguments);
+            }
+            DistributedSupervisorBuilder builder = (DistributedSupervisorBuilder) arguments[0];
+            Long tolerance = toleranceMillis(setup, context.getEnvironment(), ownName);
+            if (tolerance != null) {
+                builder.store(setup.database().storeOf(builder.name(), tolerance));
+            }
+            return null;
+        };
+        context.getBeanFactory()
+                .registerSingleton(
+                        "supervisorClusterDatabase",
+                        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, customizer));
+    }
+
+    /** Null when neither the test nor the application wants the mode. */
+    private static @Nullable Long toleranceMillis(NodeSetup setup, ConfigurableEnvironment environment, String hidden) {
+        Duration ofTest = setup.outageTolerance();
+        if (ofTest != null) {
+            return ofTest.toMillis();
+        }
+        Binder application = new Binder(
+                ConfigurationPropertySources.from(environment.getPropertySources().stream()
+                        .filter(source -> !source.getName().equals(hidden))
+                        .toList()),
+                new PropertySourcesPlaceholdersResolver(environment));
+        if (!application.bind(TYPE, String.class).orElseGet(() -> "").strip().equalsIgnoreCase("database")) {
+            return null;
+        }
+        String text =
+                application.bind(TOLERANCE, String.class).orElseGet(() -> "").strip();
+        if (text.equalsIgnoreCase("forever")) {
+            return Group.FOREVER;
+        }
+        return DurationStyle.detectAndParse(text.isEmpty() ? "2m" : text).toMillis();
+    }
+}
