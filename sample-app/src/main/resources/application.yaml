@@ -1,6 +1,9 @@
 spring:
   application:
     name: ticker-wall
+  autoconfigure:
+    # No database is needed, except with the profile "database".
+    exclude: org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
   main:
     banner-mode: "off"
     log-startup-info: false

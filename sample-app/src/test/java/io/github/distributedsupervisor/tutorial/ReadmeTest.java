@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -32,6 +33,7 @@ class ReadmeTest {
         return new SpringApplicationBuilder(RoomApplication.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.config.name=tutorial", "distributed-supervisor.cluster.name=" + cluster)
+                .properties("spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName())
                 .run();
     }
 

@@ -42,7 +42,7 @@ class KubernetesManifestTest {
         return (Map<String, Object>) value;
     }
 
-    private static Object at(Object object, Object... path) {
+    static Object at(Object object, Object... path) {
         Object found = object;
         for (Object step : path) {
             found = step instanceof Integer index
@@ -127,8 +127,14 @@ class KubernetesManifestTest {
 
     /** The properties that the application reads from the environment of the container. */
     private SupervisorProperties properties() {
+        return new Binder(ConfigurationPropertySources.from(
+                        environmentOf(ofContainer()).getPropertySources()))
+                .bindOrCreate("distributed-supervisor", SupervisorProperties.class);
+    }
+
+    static StandardEnvironment environmentOf(Object container) {
         Map<String, Object> variables = new HashMap<>();
-        for (Object variable : (List<?>) ofContainer("env")) {
+        for (Object variable : (List<?>) at(container, "env")) {
             variables.put((String) at(variable, "name"), at(variable, "value"));
         }
         StandardEnvironment environment = new StandardEnvironment();
@@ -139,7 +145,6 @@ class KubernetesManifestTest {
                 .getPropertySources()
                 .addFirst(new SystemEnvironmentPropertySource(
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
-        return new Binder(ConfigurationPropertySources.from(environment.getPropertySources()))
-                .bindOrCreate("distributed-supervisor", SupervisorProperties.class);
+        return environment;
     }
 }
