@@ -48,8 +48,10 @@ final class HazelcastMember {
 
     static String whyAlone(Config config) {
         if (DatabaseDiscovery.isUsedBy(config)) {
-            return "Others are looked for in the database. Those on other machines can join only if"
-                    + " distributed-supervisor.cluster.interface is set, for example to 'auto'.";
+            return isLoopbackOnly(config)
+                    ? "Others are looked for in the database. Those on other machines can join only if"
+                            + " distributed-supervisor.cluster.interface is set, for example to 'auto'."
+                    : "Others are looked for in the database, and join when they start.";
         }
         JoinConfig join = config.getAdvancedNetworkConfig().isEnabled()
                 ? config.getAdvancedNetworkConfig().getJoin()
@@ -68,6 +70,11 @@ final class HazelcastMember {
                     + " distributed-supervisor.cluster.members and distributed-supervisor.cluster.interface.";
         }
         return "None of " + members + " answered. They need the same cluster name, and their ports must be reachable.";
+    }
+
+    private static boolean isLoopbackOnly(Config config) {
+        return config.getNetworkConfig().getInterfaces().getInterfaces().stream()
+                .allMatch(HazelcastConfigs::isLoopback);
     }
 
     static InvalidSupervisorSetupException clientRefused() {
