@@ -15,6 +15,9 @@ import com.hazelcast.internal.nio.ConnectionListener;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.jet.impl.util.Util;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +25,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -121,15 +125,38 @@ class TlsRefusalTest {
         assertThat(members()).containsExactly(plain);
     }
 
-    @Test
-    void nodeThatOnlyOneMemberRefusesGivesWay() {
-        HazelcastInstance first = MemberTls.of(ours.trusting(ours, theirs)).newMember(config());
-        HazelcastInstance second = MemberTls.of(trusted).newMember(config());
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Timeout(100) // Hazelcast alone waits longer for that member
+    void nodeThatOnlyOneMemberRefusesGivesWay(boolean oldestRefuses) {
+        SSLContext tolerant = ours.trusting(ours, theirs);
+        HazelcastInstance first =
+                MemberTls.of(oldestRefuses ? trusted : tolerant).newMember(config());
+        HazelcastInstance second =
+                MemberTls.of(oldestRefuses ? tolerant : trusted).newMember(config());
 
-        assertDoesNotStart(MemberTls.of(theirs.trusting(ours, theirs)), second, "the peer has refused this node");
+        assertDoesNotStart(
+                MemberTls.of(theirs.trusting(ours, theirs)),
+                oldestRefuses ? first : second,
+                "the peer has refused this node");
 
         await().until(() -> first.getCluster().getMembers().size() == 2);
         assertThat(first.getCluster().getMembers()).contains(second.getCluster().getLocalMember());
+    }
+
+    @Test
+    void pausedPeerIsWaitedForBeyondTheTimeOfAHandshake() throws IOException {
+        try (ServerSocket paused = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Config config = config().setProperty("hazelcast.max.join.seconds", "25");
+            config.getAdvancedNetworkConfig()
+                    .getJoin()
+                    .getTcpIpConfig()
+                    .addMember("127.0.0.1:" + paused.getLocalPort());
+
+            assertThatThrownBy(() -> MemberTls.of(trusted).newMember(config)).hasMessage("Node failed to start!");
+
+            assertThat(log.with("has not completed the handshake in time")).hasSize(1);
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.ClusterService;
 import com.hazelcast.internal.cluster.Joiner;
 import com.hazelcast.internal.cluster.impl.JoinMessage;
 import com.hazelcast.internal.networking.ChannelInitializer;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two nodes that refuse each other cannot know which is wrong, so the one that runs wins. Only a member that is
  * starting gives up, and only for connections that it has opened itself: if it would found a second cluster, or if it
- * cannot reach a member of the cluster that it has joined, because Hazelcast might then remove that member.
+ * cannot reach a member of the cluster that it joins, because Hazelcast might then remove that member.
  */
 public final class TlsNode extends DefaultNodeExtension implements TlsChannels.Outgoing {
 
@@ -101,13 +102,16 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
         if (starting) {
             refusals.put(peer, failure);
         }
-        if (!node.getClusterService().isJoined()) {
+        ClusterService cluster = node.getClusterService();
+        boolean joined = cluster.isJoined();
+        Joiner joiner = node.getJoiner();
+        if (!joined && joiner != null) {
             // otherwise Hazelcast waits for this address for minutes and then ends the member, also in a merge
-            Joiner joiner = node.getJoiner();
-            if (joiner != null) {
-                joiner.blacklist(peer, false);
-            }
-        } else if (failure.kind() != Kind.CLOSED && node.getClusterService().getMember(peer) != null) {
+            joiner.blacklist(peer, false);
+        }
+        boolean needed =
+                joined ? cluster.getMember(peer) != null : !aloneIfRefused && peer.equals(cluster.getMasterAddress());
+        if (needed && failure.kind() != Kind.CLOSED) {
             giveWayTo(peer, failure);
         }
     }
@@ -121,7 +125,7 @@ public final class TlsNode extends DefaultNodeExtension implements TlsChannels.O
         }
     }
 
-    /** The start would wait two minutes for a connection to that member. */
+    /** The start would wait for minutes for a connection to that member. */
     private synchronized void giveWayTo(Address member, TlsFailure failure) {
         if (starting && unreachableMember == null) {
             unreachableMember = refusal(member, failure, "");

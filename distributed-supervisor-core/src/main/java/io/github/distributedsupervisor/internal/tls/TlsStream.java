@@ -32,7 +32,7 @@ final class TlsStream {
 
     /**
      * The answer to a peer without TLS. Hazelcast logs these three bytes as the name of an unknown protocol. Without an
-     * answer, it would take the address for unused, and start a cluster of its own.
+     * answer, it may take the address for unused, and start a cluster of its own.
      */
     private static final String ANSWER_TO_PLAIN = "TLS";
 

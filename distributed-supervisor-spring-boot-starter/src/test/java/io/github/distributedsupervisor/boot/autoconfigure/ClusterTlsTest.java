@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.MemberTls;
 import io.github.distributedsupervisor.TestCertificate;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -158,6 +161,31 @@ class ClusterTlsTest {
 
                     newcomer.run(late -> awaitNodes(running, 2));
                 });
+    }
+
+    @Test
+    @Tag("slow")
+    void inTheDatabaseModeARefusedNodeAndAPlainOneAreStandbys() throws Exception {
+        ApplicationContextRunner node = node().withConfiguration(AutoConfigurations.of(
+                        DataSourceAutoConfiguration.class, SupervisorStoreAutoConfiguration.class))
+                .withPropertyValues(TestDatabase.inMemory().mode(cluster));
+
+        pem(node, ours, ours).run(active -> {
+            awaitRole(active, Kind.ACTIVE);
+            pem(node, theirs, theirs).run(refused -> awaitRole(refused, Kind.STANDBY));
+            node.run(plain -> awaitRole(plain, Kind.STANDBY));
+            pem(node, ours, ours).run(trusted -> awaitRole(trusted, Kind.ACTIVE));
+            awaitRole(active, Kind.ACTIVE);
+        });
+    }
+
+    /** Waits until the node has read the list. */
+    private static void awaitRole(ApplicationContext context, Kind kind) {
+        await().until(() -> context.getBean(DistributedSupervisor.class)
+                .operations()
+                .role()
+                .filter(role -> role.kind() == kind && !role.activeNodes().isEmpty())
+                .isPresent());
     }
 
     @Test
