@@ -99,7 +99,11 @@ final class CompareAndSet
     }
 
     private ChildRecord written() {
-        ChildRecord wanted = Objects.requireNonNull(update).content();
+        return resultOf(expectedRevision, Objects.requireNonNull(update).content());
+    }
+
+    /** The record that a change writes if it is applied. */
+    static ChildRecord resultOf(long expectedRevision, ChildRecord wanted) {
         return wanted.withRevision(Math.max(expectedRevision, wanted.revision()) + 1);
     }
 

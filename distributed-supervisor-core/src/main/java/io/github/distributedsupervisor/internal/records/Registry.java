@@ -32,6 +32,7 @@ public class Registry implements Records {
     private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
     private final @Nullable StoreClient stored;
+    private final boolean savesAhead;
     private final Executor executor;
     private final GridRecords grid;
     private final ManyRecords all;
@@ -87,6 +88,7 @@ public class Registry implements Records {
         this.stored = store == null
                 ? null
                 : new StoreClient(store, all::whole, node, place.storeThreads(), scheduler, place.time());
+        this.savesAhead = store instanceof FencedStore;
         this.executor = executor;
         this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
         this.changes = RegistryMap.changes(hazelcast);
@@ -126,9 +128,16 @@ public class Registry implements Records {
      * store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
      *
      * <p>A child that runs again does not wait for the store, because the store can restore it without this change.
+     *
+     * <p>A {@link FencedStore} gets a checkpoint or a run at the same time as the grid, because the later change wins
+     * when they are compared. In a split the grid waits for its backups, and the other side would repeat the run.
      */
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        if (savesAhead && stored != null && expected != null && update.continuesRunOf(expected)) {
+            CompletableFuture<Boolean> saved = stored.save(CompareAndSet.resultOf(expected.revision(), update));
+            return save(grid.change(expected, update, condition), (store, record) -> saved);
+        }
         boolean waits = expected == null || !update.runsAgainAfter(expected);
         return save(grid.change(expected, update, condition), (store, record) -> {
             CompletableFuture<Boolean> saved = store.save(record);
