@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Tells operators what this node does and why: as a {@link NodeRole}, in the log, and to listeners. Any thread. */
 final class Roles {
@@ -97,7 +96,11 @@ final class Roles {
         boolean reminds = alarming && before != null && time.millis() - before.loggedMillis() >= REMINDER_MILLIS;
         if (isSettled() && (changed || reminds)) {
             reported = new Reported(role.kind(), role.since(), time.millis());
-            LOG.atLevel(alarming ? Level.WARN : Level.INFO).log("{}", role.reason());
+            if (alarming) {
+                LOG.warn("{}", role.reason());
+            } else {
+                LOG.info("{}", role.reason());
+            }
             if (changed) {
                 guard.setup.onRole().accept(role);
             }
@@ -115,7 +118,11 @@ final class Roles {
         }
         String problem = guard.comparisonProblem();
         if (problem != null) {
-            return role(NodeRole.Kind.WAITING, self, null, "runs its children, but starts no others until it can read the stored records: " + problem);
+            return role(
+                    NodeRole.Kind.WAITING,
+                    self,
+                    null,
+                    "runs its children, but starts no others until it can read the stored records: " + problem);
         }
         if (wait > 0) {
             return role(
@@ -146,7 +153,11 @@ final class Roles {
         Watched watch = watched;
         if (self.isListed()) {
             String problem = guard.comparisonProblem();
-            return standby(self, null, "it is listed, and becomes active when it has read the stored records" + (problem == null ? "" : ". That fails: " + problem));
+            return standby(
+                    self,
+                    null,
+                    "it is listed, and becomes active when it has read the stored records"
+                            + (problem == null ? "" : ". That fails: " + problem));
         }
         if (!self.takesChildren()) {
             return standby(self, null, "it takes no children, or has not started yet");
@@ -163,9 +174,13 @@ final class Roles {
                             + " lost nodes (acceptLostNodes, also in the console)");
         }
         if (self.row().nodes().isEmpty() || !guard.missing().equals(self.row().nodes())) {
-            return standby(self, null, self.row().nodes().isEmpty()
-                    ? "it is about to be listed as active"
-                    : "the database lists " + addresses(self.row().nodes()) + " as active, and it asks them to add it");
+            return standby(
+                    self,
+                    null,
+                    self.row().nodes().isEmpty()
+                            ? "it is about to be listed as active"
+                            : "the database lists " + addresses(self.row().nodes())
+                                    + " as active, and it asks them to add it");
         }
         long needed = watch == null || watch.term() != self.row().term()
                 ? self.row().toleranceMillis()

@@ -21,6 +21,8 @@ final class DatabaseFaults {
     /** How many of the next proposals are random ones. */
     private int whims;
 
+    private boolean showsLockFiles = true;
+
     DatabaseFaults(Simulation simulation) {
         this.simulation = simulation;
     }
@@ -135,9 +137,13 @@ final class DatabaseFaults {
         };
     }
 
+    void hideLockFiles() {
+        showsLockFiles = false;
+    }
+
     /** Some machines show a new process the lock files of all earlier ones. */
     Successors successors() {
-        boolean sees = simulation.chance(40);
+        boolean sees = simulation.chance(40) && showsLockFiles;
         return id -> sees
                 && simulation.nodes().stream()
                         .anyMatch(node -> node.groupId().equals(id)

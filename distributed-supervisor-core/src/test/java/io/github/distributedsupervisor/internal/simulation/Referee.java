@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class Referee {
     private final Set<String> mustNotRun = new TreeSet<>();
     private final Set<Integer> partitionsLost = new TreeSet<>();
     private final Set<Integer> copiesLost = new TreeSet<>();
+    private Consumer<SimulatedProcess> onBegin = process -> {};
     private int starts;
     private int losses;
     private boolean split;
@@ -59,6 +61,11 @@ final class Referee {
         this.simulation = simulation;
     }
 
+    /** Shows the instances that begin from now on. */
+    void onBegin(Consumer<SimulatedProcess> watcher) {
+        onBegin = watcher;
+    }
+
     int losses() {
         return losses;
     }
@@ -71,6 +78,7 @@ final class Referee {
 
     void begins(SimulatedProcess process) {
         starts++;
+        onBegin.accept(process);
         simulation.trace(process, "begins");
         List<SimulatedProcess> others = alive.computeIfAbsent(process.name(), name -> new ArrayList<>(2));
         checkAlone(process, others);
@@ -279,7 +287,7 @@ final class Referee {
             boolean live = record != null && record.live();
             String problem = live
                     ? problemOfLive(record, running, homeOf(record, owner, cluster))
-                    : problemOfRemoved(name, running);
+                    : problemOfRemoved(name, record, running);
             if (problem != null) {
                 return problem + ": " + name + ", " + running + ", " + record;
             }
@@ -298,9 +306,13 @@ final class Referee {
                 .anyMatch(record -> record.history().suspicion().deaths() > 0);
     }
 
-    private @Nullable String problemOfRemoved(String name, List<SimulatedProcess> running) {
+    private @Nullable String problemOfRemoved(
+            String name, @Nullable ChildRecord record, List<SimulatedProcess> running) {
         if (!running.isEmpty()) {
             return "removed, but runs";
+        }
+        if (hasTwoSides() && record != null && record.failedToStart()) {
+            return null; // each side has started a child with this name, and the one that has won did not get far
         }
         boolean kept = simulation.store != null || !partitionsLost.contains(Simulation.partitionOf(name));
         return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The database of a cluster in the database mode. Statements fail, lose their answers, and are executed late. */
@@ -151,7 +152,7 @@ final class SimulatedDatabase {
         @Override
         public Set<String> names() {
             connect();
-            return children.names();
+            return new TreeSet<>(children.names());
         }
 
         @Override

@@ -1,0 +1,222 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.operations.NodeRole;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the database mode does in situations that random faults are too short or too rare for. */
+class DatabaseModeTest {
+
+    private static final String NAME = "child-0";
+    private static final long LEASE = Simulation.LEASE.toMillis();
+    private static final long TOLERANCE = 3 * LEASE;
+
+    private final Simulation simulation = new Simulation(Mode.DATABASE, 1, Set.of(), false);
+    private final SimulatedDatabase database = simulation.database;
+    private final List<SimulatedProcess> begun = new ArrayList<>();
+
+    @BeforeEach
+    void calm() {
+        assertThat(simulation.forever).isFalse();
+        simulation.calmDown();
+        simulation.leases = List.of(Simulation.LEASE);
+        simulation.databaseFaults.hideLockFiles();
+        simulation.referee.onBegin(begun::add);
+    }
+
+    private SimulatedNode add() {
+        SimulatedNode node = simulation.newNode();
+        simulation.grid.join(node);
+        simulation.runFor(LEASE);
+        return node;
+    }
+
+    private SimulatedNode addIsolated() {
+        SimulatedNode node = simulation.newNode();
+        simulation.faults.separate(List.of(node), simulation.nodes(), 2);
+        simulation.grid.join(node);
+        simulation.runFor(LEASE);
+        return node;
+    }
+
+    private void startChild() {
+        new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
+        simulation.runFor(3 * LEASE);
+        assertThat(begun).hasSize(1);
+    }
+
+    private static NodeRole roleOf(SimulatedNode node) {
+        return node.authority().role().orElseThrow();
+    }
+
+    private SimulatedProcess last() {
+        return begun.get(begun.size() - 1);
+    }
+
+    @Test
+    void shortOutageStopsNoChild() {
+        add();
+        add();
+        startChild();
+
+        simulation.store.failing = true;
+        simulation.runFor(TOLERANCE - LEASE);
+        simulation.store.failing = false;
+        simulation.runFor(TOLERANCE);
+
+        assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
+    }
+
+    @Test
+    void longOutageStopsChildrenWhichContinueWithTheirStates() {
+        SimulatedNode node = add();
+        add();
+        startChild();
+
+        simulation.store.failing = true;
+        simulation.runFor(TOLERANCE + 2 * LEASE);
+        assertThat(last().mayAct()).isFalse();
+        assertThat(roleOf(node).kind()).isEqualTo(NodeRole.Kind.CUT_OFF);
+        long state = last().handled();
+        simulation.store.failing = false;
+        simulation.runFor(2 * LEASE);
+
+        assertThat(begun).hasSize(2);
+        assertThat(last().handled()).isGreaterThanOrEqualTo(state).isPositive();
+    }
+
+    @Test
+    void isolatedProcessIsAStandbyAndSaysWhy() {
+        SimulatedNode active = add();
+        startChild();
+
+        SimulatedNode standby = addIsolated();
+        simulation.runFor(3 * TOLERANCE);
+
+        assertThat(begun).hasSize(1);
+        assertThat(roleOf(standby).activeNodes()).containsExactly(active.process());
+        assertThatThrownBy(standby.directory()::requireAccess)
+                .isInstanceOf(NodeUnavailableException.class)
+                .hasMessageContainingAll("(b) is a standby", "lists [a] as active");
+    }
+
+    @Test
+    void standbyTakesOverSoonAfterANormalStop() {
+        SimulatedNode active = add();
+        startChild();
+        SimulatedNode standby = addIsolated();
+
+        active.drain();
+        simulation.runFor(LEASE);
+
+        assertThat(last().node()).isSameAs(standby);
+        assertThat(last().handled()).isGreaterThanOrEqualTo(begun.get(0).handled());
+    }
+
+    @Test
+    void storedChildrenWithoutAListWaitForAnOperator() {
+        SimulatedNode earlier = add();
+        startChild();
+        simulation.end(earlier, 0);
+        database.overwrite(Group.NONE);
+
+        SimulatedNode node = add();
+        simulation.runFor(3 * TOLERANCE);
+        assertThat(roleOf(node).reason()).contains("acceptLostNodes");
+        assertThat(begun).hasSize(1);
+        node.authority().acceptLosses();
+        simulation.runFor(3 * LEASE);
+
+        assertThat(last().node()).isSameAs(node);
+    }
+
+    @Test
+    void operatorCannotReplaceNodesThatStillBeat() {
+        SimulatedNode active = add();
+        startChild();
+        SimulatedNode standby = addIsolated();
+
+        standby.authority().acceptLosses();
+        simulation.runFor(LEASE);
+        database.cutOff(active);
+        simulation.runFor(TOLERANCE - LEASE);
+
+        assertThat(roleOf(standby).kind()).isEqualTo(NodeRole.Kind.STANDBY);
+    }
+
+    @Test
+    void listThatTheDatabaseHasLostIsWrittenAgain() {
+        SimulatedNode first = add();
+        Group early = database.row();
+        SimulatedNode second = add();
+        startChild();
+
+        for (Group lost : List.of(early, Group.NONE)) {
+            long term = database.row().term();
+            database.overwrite(lost);
+            simulation.runFor(LEASE);
+
+            assertThat(database.row().nodes()).containsExactly(first.groupId(), second.groupId());
+            assertThat(database.row().term()).isGreaterThan(term);
+        }
+        assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
+    }
+
+    @Test
+    void nodeThatCannotCompareItsRecordsLetsAnotherOneDecide() {
+        add();
+        add();
+        add();
+        startChild();
+        List<SimulatedNode> others = new ArrayList<>(simulation.nodes());
+        others.remove(last().node());
+
+        simulation.grid.demote(others.get(1), () -> {}); // so the other survivor gets all partitions
+        database.cutOff(others.get(0));
+        simulation.end(last().node(), 0);
+        simulation.runFor(5 * LEASE);
+
+        assertThat(last().node()).isSameAs(others.get(1));
+        assertThat(roleOf(others.get(0)).reason()).contains("stored records");
+    }
+
+    @Test
+    void droppedNodeForgetsItsRecordsBeforeTheirTombstonesExpire() {
+        SimulatedNode dropped = add();
+        SimulatedNode winner = add();
+        startChild();
+        database.cutOff(dropped);
+        simulation.faults.separate(List.of(dropped), List.of(winner), 2);
+        simulation.grid.checkAfter(0);
+        simulation.runFor(TOLERANCE);
+        database.reconnect();
+        assertThat(dropped.store().read(NAME)).isNotNull();
+
+        simulation.runFor(Duration.ofMinutes(11).toMillis());
+
+        assertThat(dropped.store().read(NAME)).isNull();
+        assertThat(last()).matches(process -> process.node() == winner && process.mayAct());
+    }
+
+    @Test
+    void termEndsAfterSomeMinutesWithoutAStop() {
+        add();
+        startChild();
+        long term = database.row().term();
+
+        simulation.runFor(Duration.ofMinutes(6).toMillis());
+
+        assertThat(database.row().term()).isGreaterThan(term);
+        assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
+    }
+}
