@@ -75,7 +75,7 @@ class ForgedRequestsTest {
 
         assertThat(send(new ChildRequest.Claim(name, before.incarnation(), StartReason.FAILOVER)))
                 .isEqualTo(NodeReply.Status.RETRY);
-        send(new AuditRequest.Compare("", Map.of(name, before.incarnation() + 5)));
+        send(new AuditRequest.Compare("", Map.of(name, before.incarnation() + 5), null));
         assertThat(send(new ChildRequest.Run(name, before.incarnation()))).isEqualTo(NodeReply.Status.RETRY);
         assertThat(ref.<Long>call("incarnation")).isEqualTo(before.incarnation());
         assertThat(supervisor.whereis(name)).contains(before);

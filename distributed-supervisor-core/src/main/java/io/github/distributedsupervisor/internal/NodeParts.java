@@ -6,9 +6,13 @@ import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.coordinator.ActionRunner;
+import io.github.distributedsupervisor.internal.coordinator.Arrivals;
+import io.github.distributedsupervisor.internal.coordinator.Assignments;
 import io.github.distributedsupervisor.internal.coordinator.AuditRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Auditor;
+import io.github.distributedsupervisor.internal.coordinator.Checks;
 import io.github.distributedsupervisor.internal.coordinator.ChildDifferences;
 import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
 import io.github.distributedsupervisor.internal.coordinator.ChildRequestHandler;
@@ -16,6 +20,7 @@ import io.github.distributedsupervisor.internal.coordinator.Claims;
 import io.github.distributedsupervisor.internal.coordinator.CoordinatedRecords;
 import io.github.distributedsupervisor.internal.coordinator.Coordinator;
 import io.github.distributedsupervisor.internal.coordinator.MembershipRequestHandler;
+import io.github.distributedsupervisor.internal.coordinator.Moves;
 import io.github.distributedsupervisor.internal.coordinator.OpenRequests;
 import io.github.distributedsupervisor.internal.coordinator.OperatorRequests;
 import io.github.distributedsupervisor.internal.coordinator.PoisonRecords;
@@ -28,10 +33,12 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
@@ -46,6 +53,7 @@ public class NodeParts {
     private static final long SOON_MILLIS = 2_000;
 
     public final StoreRestore storeRestore;
+    public final Checks checks;
     public final ReconcileLoop loop;
     public final LostNodes lost;
     public final LeaseKeeper keeper;
@@ -75,18 +83,30 @@ public class NodeParts {
         this.storeRestore = new StoreRestore(context.registry(), directory.partitions(), time, threads.store());
         CoordinatedRecords records = new CoordinatedRecords(context);
         UnsavedStates unsaved = new UnsavedStates(context, host);
-        TakenNames taken = takenNames(context.settings());
-        Claims claims = new Claims(context, types, records, host, unsaved);
-        Coordinator coordinator = new Coordinator(context, types, records, storeRestore, host, claims, taken);
+        this.checks = new Checks(time, directory.partitions().count());
+        Arrivals arrivals = new Arrivals(threads);
+        TakenNames taken = takenNames(context.settings(), directory.partitions());
+        Claims claims = new Claims(context, types, records, host, unsaved, arrivals);
+        Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
+        Moves moves = new Moves(context, host, checks, arrivals);
+        Coordinator coordinator =
+                new Coordinator(context, types, records, storeRestore, host, claims, taken, assignments);
         ChildDifferences differences = new ChildDifferences(host, directory);
-        this.auditor = new Auditor(context.peers(), differences, threads.audits());
+        this.auditor = new Auditor(context, differences, checks);
         this.lost = new LostNodes(time, guard);
         PoisonRecords poisonRecords = new PoisonRecords(context.registry(), host.events, lost::nameOf, time);
         OpenRequests open = new OpenRequests(threads);
-        ActionRunner runner =
-                new ActionRunner(context, host, coordinator, claims, new RecordRepair(context, host), poisonRecords);
-        this.loop = new ReconcileLoop(context, storeRestore, lost, host, runner, auditor, open, taken);
-        this.drain = new Drain(context, host, unsaved, loop::wake);
+        ActionRunner runner = new ActionRunner(
+                context,
+                host,
+                checks,
+                new ActionRunner.Parts(
+                        coordinator, claims, new RecordRepair(context, host), poisonRecords, assignments, moves));
+        this.loop = new ReconcileLoop(
+                context,
+                new ReconcileLoop.Parts(
+                        checks, host, storeRestore, lost, taken, auditor, assignments, moves, runner, open));
+        this.drain = new Drain(context, host, unsaved, checks::all);
         OperatorRequests operators = new OperatorRequests(context, host, records, coordinator);
         this.queries = new ChildQueries(context, host, types, differences);
         this.leaseThread = threads.ownThread("lease");
@@ -97,7 +117,7 @@ public class NodeParts {
                         host,
                         coordinator,
                         claims,
-                        runner,
+                        moves,
                         operators,
                         unsaved,
                         drainAsAsked,
@@ -105,40 +125,45 @@ public class NodeParts {
                         guard,
                         open),
                 new MembershipRequestHandler(directory, guard, relay),
-                new AuditRequestHandler(runner, queries),
+                new AuditRequestHandler(assignments, queries, checks),
                 queries);
         Runnable stopChildren = () -> {
             threads.control().execute(() -> {
-                runner.expectAgain(host.snapshot());
+                checks.names(host.records().stream().map(ChildRecord::name).toList(), 0);
                 host.fencing.begin(unsaved::keep);
             });
             storeRestore.checkAgain();
         };
         Runnable letChildrenRun = () -> {
             threads.control().execute(host.fencing::end); // on the control thread, so after an earlier stop
-            loop.wake();
+            checks.all();
             threads.control().execute(unsaved::settle);
         };
 
         this.keeper = new LeaseKeeper(
                 context,
                 relay,
-                new LeaseKeeper.Children(stopChildren, letChildrenRun, () -> host.count() == 0, host::onlyAbandonedLeft, loop::wake),
+                new LeaseKeeper.Children(
+                        stopChildren, letChildrenRun, () -> host.count() == 0, host::onlyAbandonedLeft, checks::all),
                 leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
-        runner.wakes(loop);
-        coordinator.onMissingRecord(loop::wake);
-        directory.onChange(loop::wake);
+        coordinator.onMissingRecord(checks::all);
+        directory.onChange(checks::all);
         directory.onGone(host::forgetSender);
         directory.hangsWhen(threads::controlHangs);
         directory.countsChildrenBy(host::count);
         host.confirmsChangesBy(keeper::confirmation);
-        host.catalog().coordinatedHere(name -> directory.self().equals(directory.coordinatorOf(name)));
+        host.catalog()
+                .coordinatedHere(
+                        name -> directory.self().equals(directory.coordinatorOf(name)),
+                        name -> checks.names(
+                                List.of(name),
+                                context.settings().sweepInterval().toMillis()));
     }
 
     /** A host writes missing records again at each sweep, so a name without a record is free after a few sweeps. */
-    protected TakenNames takenNames(Settings settings) {
-        return new TakenNames(SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis());
+    protected TakenNames takenNames(Settings settings, PartitionTable partitions) {
+        return new TakenNames(SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis(), partitions::partitionOf);
     }
 
     /**

@@ -117,7 +117,7 @@ final class NodeRuntime {
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                hazelcastEvents = new HazelcastEvents(context, node.lost, node.loop::wake);
+                hazelcastEvents = new HazelcastEvents(context, node.lost, node.checks::look);
             }
             boolean takesChildren = takesChildren();
             if (!takesChildren) {
@@ -228,7 +228,7 @@ final class NodeRuntime {
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
     int acceptLostNodes() {
         int lost = context.guard().acceptLosses();
-        LOG.warn("{} lost nodes are not counted any more, because an operator accepted their loss", lost);
+        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
         directory.exchange();
         return lost;
     }

@@ -60,14 +60,14 @@ final class RecordConversion {
         return left.size();
     }
 
-    /** @param compared the names that a pass has compared; null for all */
-    void see(@Nullable Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
+    /** @param compared the names that a pass has compared */
+    void see(Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
         String self = context.directory().self();
         Set<String> found = new HashSet<>();
         Stream.concat(coordinated.stream(), hosted.stream())
                 .filter(record -> isEarlier(record) && (record.host() == null || record.hostedBy(self)))
                 .forEach(record -> found.add(record.name()));
-        left.removeIf(name -> !found.contains(name) && (compared == null || compared.contains(name)));
+        left.removeIf(name -> !found.contains(name) && compared.contains(name));
         left.addAll(found);
         refused.keySet().retainAll(left);
         if (codec.writesNewest() && !left.isEmpty()) {

@@ -96,7 +96,9 @@ public final class SplitMerge implements LifecycleListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("this node is not ready to merge, with {} children left; the merge of the cluster goes on", host.count());
+            LOG.warn(
+                    "this node is not ready to merge, with {} children left; the merge of the cluster goes on",
+                    host.count());
         }
     }
 

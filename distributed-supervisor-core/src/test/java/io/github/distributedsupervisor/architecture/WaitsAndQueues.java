@@ -25,6 +25,7 @@ final class WaitsAndQueues {
             // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,
             // drain-timeout (twice on a node that decides nothing), 5 s for the store; another drain: as long as that
             "NodeRuntime",
+            "Registry", // clearing the map of a standby, on a thread for the store: Hazelcast's call timeout
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
 
@@ -46,7 +47,6 @@ final class WaitsAndQueues {
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
-            "HandOffQueue", // one request for each child and coordinator
             "HostedChild", // a few changes of its record, with the state while that is written
             "LeaseRelay", // one request for each node
             "ListenerQueue", // 32 MB and one event; more are dropped and counted
@@ -58,8 +58,7 @@ final class WaitsAndQueues {
             // operators: 256 of 7 KB, a read of the history 1.5 MB; placement: one for each waiting thread;
             // threads: child-threads, 64 for the store, one for each processor for callbacks, one for reads
             "ThreadPools",
-            "VirtualThreads", // one thread for each child with messages
-            "WaitingClaims"); // the record of each child of a lost node
+            "VirtualThreads"); // one thread for each child with messages
 
     private WaitsAndQueues() {}
 

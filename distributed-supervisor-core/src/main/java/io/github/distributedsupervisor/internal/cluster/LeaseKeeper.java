@@ -59,7 +59,8 @@ public final class LeaseKeeper {
      * @param areStopped the same, except for those that ignore their interruption
      * @param reconcile starts a pass over the records
      */
-    public record Children(Runnable stop, Runnable letRun, BooleanSupplier areGone, BooleanSupplier areStopped, Runnable reconcile) {}
+    public record Children(
+            Runnable stop, Runnable letRun, BooleanSupplier areGone, BooleanSupplier areStopped, Runnable reconcile) {}
 
     /** @param thread used only by this class and the relay */
     public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, ScheduledExecutorService thread) {
@@ -69,8 +70,7 @@ public final class LeaseKeeper {
         this.onLost = children.stop();
         this.onHeld = children.letRun();
         this.thread = thread;
-        this.policy = context.guard()
-                .policy(new LeasePolicy.Parts(context, this, relay, children));
+        this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, relay, children));
         this.gracePeriod = new GracePeriod(policy.patienceMillis());
     }
 

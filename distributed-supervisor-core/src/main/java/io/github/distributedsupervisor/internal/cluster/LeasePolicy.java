@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gets the lease of this node in the way of one mode. {@link LeaseKeeper} says when. On its thread, unless noted. */

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The members and the owners of partitions, as this node sees them, and when they last changed. */
@@ -75,6 +76,17 @@ public final class PartitionTable {
         return hazelcast.getPartitionService().getPartition(name).getPartitionId();
     }
 
+    public int count() {
+        return keys.size();
+    }
+
+    /** Returns a key for each of these partitions. */
+    public Set<Object> keysOf(Set<Integer> partitions) {
+        return partitions.stream()
+                .map(partition -> Objects.requireNonNull(keys.get(partition)))
+                .collect(Collectors.toSet());
+    }
+
     /** Returns a key for each partition that fulfils a condition on its number and its owner. */
     public Set<Object> keysWhere(BiPredicate<String, @Nullable String> condition) {
         Set<Object> matching = new HashSet<>();
@@ -86,8 +98,8 @@ public final class PartitionTable {
         return matching;
     }
 
-    /** Checks whether members or owners have changed. Returns when they last did, in millis of the monotonic clock. */
-    public synchronized long look() {
+    /** Checks whether members or owners have changed. Returns the owners by the numbers of their partitions. */
+    public synchronized Map<Integer, @Nullable String> look() {
         Map<Integer, @Nullable String> owners = owners();
         Set<String> members = members();
         if (!owners.equals(lastOwners) || !members.equals(lastMembers)) {
@@ -95,7 +107,7 @@ public final class PartitionTable {
             lastMembers = members;
             changedAt = time.millis();
         }
-        return changedAt;
+        return owners;
     }
 
     /** How long members and owners have been unchanged, in milliseconds, according to the calls of {@link #look}. */

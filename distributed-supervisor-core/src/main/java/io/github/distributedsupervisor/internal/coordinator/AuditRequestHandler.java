@@ -8,15 +8,14 @@ import java.util.function.Consumer;
  * Tells other nodes which children really run here. Begins on the thread that receives the request and never waits for
  * the control thread, because a failover waits for the answer. A comparison continues on the thread for audits.
  */
-public record AuditRequestHandler(ActionRunner runner, ChildQueries queries) {
+public record AuditRequestHandler(Assignments assignments, ChildQueries queries, Checks checks) {
 
     void handle(AuditRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof AuditRequest.AskTakeover question) {
-            replyTo.accept(runner.takeover.answer(question));
+            replyTo.accept(assignments.takeover.answer(question));
         } else if (request instanceof AuditRequest.Compare compare) {
-            runner.expect(compare.incarnations());
             queries.compare(compare, reply -> {
-                runner.differs(reply.incarnations());
+                checks.names(reply.incarnations().keySet(), 0);
                 replyTo.accept(reply);
             });
         } else {

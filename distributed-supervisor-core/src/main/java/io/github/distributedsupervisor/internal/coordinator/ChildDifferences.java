@@ -6,8 +6,10 @@ import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds the differences between the children of this node and those that a coordinator expects. Any thread; sends no
@@ -28,12 +30,12 @@ public final class ChildDifferences {
     /**
      * Returns the differences, at most 1,000.
      *
-     * @param expected the children that should run on this node according to the coordinator: their incarnations by
-     *     name
      * @return {@link Audit#UNKNOWN} for an expected child that is not here; the incarnation of a child that runs here
      *     as another instance, or that the coordinator does not expect here although it coordinates its name
      */
-    Map<String, Long> find(String coordinator, Map<String, Long> expected) {
+    Map<String, Long> find(NodeRequest.AuditRequest.Compare request) {
+        Map<String, Long> expected = request.incarnations();
+        Set<Integer> meant = request.partitions();
         Map<String, Long> differences = new HashMap<>();
         expected.forEach((name, incarnation) -> {
             HostedChild child = host.find(name);
@@ -47,11 +49,13 @@ public final class ChildDifferences {
         PartitionTable partitions = directory.partitions();
         Map<Integer, Boolean> itsOwn = new HashMap<>();
         host.eachChild(child -> {
-            boolean unexpected = !expected.containsKey(child.name)
-                    && itsOwn.computeIfAbsent(
-                            child.partition(partitions),
-                            partition -> coordinator.equals(
-                                    view.coordinatorOf(Integer.toString(partition), partitions.ownerOf(child.name))));
+            boolean isMeant = itsOwn.computeIfAbsent(
+                    child.partition(partitions),
+                    partition -> (meant == null || meant.contains(partition))
+                            && request.coordinator()
+                                    .equals(view.coordinatorOf(
+                                            Integer.toString(partition), partitions.ownerOf(child.name))));
+            boolean unexpected = isMeant && !expected.containsKey(child.name);
             if (unexpected) {
                 note(differences, child.name, child.record().incarnation());
             }

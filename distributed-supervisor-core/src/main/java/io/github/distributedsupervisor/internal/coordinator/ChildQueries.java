@@ -93,7 +93,7 @@ public final class ChildQueries {
 
     private NodeReply differences(AuditRequest.Compare request) {
         try {
-            return NodeReply.collected(childDifferences.find(request.coordinator(), request.incarnations()));
+            return NodeReply.collected(childDifferences.find(request));
         } catch (RuntimeException e) { // for example because Hazelcast has shut down
             return NodeReply.RETRY;
         }

@@ -17,7 +17,7 @@ public record ChildRequestHandler(
         Host host,
         Coordinator coordinator,
         Claims claims,
-        ActionRunner runner,
+        Moves moves,
         OperatorRequests operators,
         UnsavedStates unsaved,
         Consumer<Consumer<NodeReply>> drain,
@@ -52,7 +52,7 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Stop stop) {
             host.terminate(stop.name(), stop.startId(), stop.incarnation(), replyTo);
         } else if (request instanceof ChildRequest.Release release) {
-            runner.releaseHere(release.name(), release.incarnation(), release.target(), replyTo);
+            moves.releaseHere(release.name(), release.incarnation(), release.target(), replyTo);
         } else if (request instanceof ChildRequest.Claim claim) {
             claims.claimIfFree(claim.name(), claim.incarnation(), claim.reason(), replyTo);
         } else if (request instanceof ChildRequest.Wake wake) {

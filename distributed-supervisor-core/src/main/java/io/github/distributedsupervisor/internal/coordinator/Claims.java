@@ -29,15 +29,23 @@ public final class Claims {
     private final CoordinatedRecords records;
     private final Host host;
     private final UnsavedStates unsaved;
+    private final Arrivals arrivals;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-    public Claims(NodeContext context, ChildTypes types, CoordinatedRecords records, Host host, UnsavedStates unsaved) {
+    public Claims(
+            NodeContext context,
+            ChildTypes types,
+            CoordinatedRecords records,
+            Host host,
+            UnsavedStates unsaved,
+            Arrivals arrivals) {
         this.context = context;
         this.directory = context.directory();
         this.types = types;
         this.records = records;
         this.host = host;
         this.unsaved = unsaved;
+        this.arrivals = arrivals;
     }
 
     /** Has a node {@linkplain #claimIfFree claim} a child that nobody runs. */
@@ -45,8 +53,18 @@ public final class Claims {
         if (node.equals(directory.self())) {
             claimIfFree(name, incarnation, reason, replyTo);
         } else {
-            context.peers().ask(node, new ChildRequest.Claim(name, incarnation, reason), replyTo);
+            context.peers().ask(node, new ChildRequest.Claim(name, incarnation, reason), telling(name, node, replyTo));
         }
+    }
+
+    /** Also tells those who wait for the child when it runs. */
+    private Consumer<NodeReply> telling(String name, String node, Consumer<NodeReply> replyTo) {
+        return reply -> {
+            if (reply.status() == NodeReply.Status.OK) {
+                arrivals.arrived(name, node);
+            }
+            replyTo.accept(reply);
+        };
     }
 
     /**
@@ -117,7 +135,10 @@ public final class Claims {
                 if (outcome.applied() && mine.hostedBy(directory.self()) && !overtaken.test(mine)) {
                     unsaved.forget(record.name()); // the record contains the state now
                     boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
-                    host.begin(mine, ranHere ? StartReason.RESTART : reason, replyTo);
+                    host.begin(
+                            mine,
+                            ranHere ? StartReason.RESTART : reason,
+                            telling(mine.name(), directory.self(), replyTo));
                 } else {
                     replyTo.accept(NodeReply.RETRY);
                 }

@@ -47,6 +47,7 @@ public final class Coordinator {
     private final NodeDirectory directory;
     private final Claims claims;
     private final TakenNames taken;
+    private final Assignments assignments;
     /**
      * Names of new children whose records the store may still refuse, and the other requests to start them. These get
      * the answer when the creation has failed, otherwise null.
@@ -74,7 +75,8 @@ public final class Coordinator {
             StoreRestore storeRestore,
             Host host,
             Claims claims,
-            TakenNames taken) {
+            TakenNames taken,
+            Assignments assignments) {
         this.context = context;
         this.types = types;
         this.records = records;
@@ -83,6 +85,7 @@ public final class Coordinator {
         this.directory = context.directory();
         this.claims = claims;
         this.taken = taken;
+        this.assignments = assignments;
         this.time = context.time();
     }
 
@@ -363,15 +366,24 @@ public final class Coordinator {
     // ---- children that sleep, are in quarantine, or start with their first message
 
     /**
-     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type. Answers NONE when there
-     * is no such child.
+     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
+     * lost node claimed before the others. Answers with its node if it runs again soon, and NONE when there is no such
+     * child.
      *
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
         read(name, replyTo, record -> {
             if (record != null && record.phase() == Phase.PASSIVE) {
-                resume(record, replyTo);
+                resume(record, reply -> {
+                    if (reply.status() == NodeReply.Status.OK) {
+                        assignments.await(name, node -> replyTo.accept(NodeReply.runsOn(node)));
+                    } else {
+                        replyTo.accept(reply);
+                    }
+                });
+            } else if (record != null && directory.view().needsClaim(record)) {
+                assignments.call(name, node -> replyTo.accept(NodeReply.runsOn(node)));
             } else if (record != null && record.live()) {
                 replyTo.accept(NodeReply.ok(record.incarnation()));
             } else if (known == null) {

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +30,8 @@ public final class StoreRestore {
     /** A lost node may not have saved changes that are younger. */
     private static final long RECENTLY_MILLIS = 60_000;
 
+    private static final long MEND_MILLIS = 500;
+
     private final Registry registry;
     private final PartitionTable partitions;
     private final Time time;
@@ -38,12 +39,15 @@ public final class StoreRestore {
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();
     private Set<String> members = Set.of();
-    private Set<String> unreadable = Set.of();
+    /** The checked partitions whose records no pass has seen since. */
+    private final Set<Integer> unseen = new HashSet<>();
+
+    private final Set<String> unreadable = new HashSet<>();
+    private long mendedMillis = Long.MIN_VALUE / 2;
     private boolean underWay;
     /** Whether the running attempt began before {@link #checkAgain}. */
     private boolean outdated;
 
-    private boolean newlyCoordinated;
     private @Nullable Throwable failure;
 
     /** @param executor runs the tasks that wait for the store */
@@ -62,11 +66,6 @@ public final class StoreRestore {
         return first;
     }
 
-    /** Whether the grid has all records of the store that this node coordinates, and all of them are readable. */
-    synchronized boolean isComplete() {
-        return !registry.isStored() || (failure == null && !underWay && !newlyCoordinated && unreadable.isEmpty());
-    }
-
     /** The answer to a request while it is not known whether the name is free; null when it is known. */
     synchronized @Nullable NodeReply whyNotYet(String name) {
         if (!registry.isStored()
@@ -82,11 +81,11 @@ public final class StoreRestore {
     /**
      * Starts to check the partitions that are not checked yet.
      *
-     * @param coordinated a key of each partition that this node coordinates
+     * @param coordinated the partitions that this node coordinates
      * @param sweep whether to repeat a failed attempt
-     * @param wake runs when records may have been restored
+     * @param checks gets the partitions in which records may have been restored
      */
-    synchronized void check(Set<Object> coordinated, Set<String> currentMembers, boolean sweep, Runnable wake) {
+    synchronized void check(Set<Integer> coordinated, Set<String> currentMembers, boolean sweep, Checks checks) {
         if (!registry.isStored()) {
             return;
         }
@@ -94,24 +93,15 @@ public final class StoreRestore {
             checkAgain();
         }
         members = currentMembers;
-        Set<Object> unchecked = new HashSet<>(coordinated);
-        unchecked.removeIf(key -> checked.contains(numberOf(key)));
-        Set<Integer> mine = new HashSet<>();
-        coordinated.forEach(key -> mine.add(numberOf(key)));
-        checked.retainAll(mine);
-        if (sweep) {
-            registry.checkStore();
-        }
-        if (unchecked.isEmpty()) {
+        checked.retainAll(coordinated);
+        if (checked.size() == coordinated.size()) {
             first.complete(true);
-            return;
+        } else if (!underWay && (failure == null || sweep)) {
+            Set<Integer> unchecked = new HashSet<>(coordinated);
+            unchecked.removeAll(checked);
+            outdated = false;
+            execute(() -> restore(unchecked, checks));
         }
-        newlyCoordinated = true;
-        if (underWay || (failure != null && !sweep)) {
-            return;
-        }
-        outdated = false;
-        execute(() -> restore(unchecked, wake));
     }
 
     /** Marks all partitions as unchecked, because nodes that this one does not reach may have saved records. */
@@ -126,18 +116,18 @@ public final class StoreRestore {
      */
     synchronized void compareAgain(Set<String> missing) {
         missing.forEach(name -> checked.remove(partitions.partitionOf(name)));
-        newlyCoordinated |= !missing.isEmpty();
     }
 
     /**
-     * Logs each unreadable record once, and at each sweep tries again to load those that are unreadable in the store.
-     * After new partitions were checked, also saves their records again, because a lost node may not have saved them.
+     * Logs each unreadable record once, and tries again to load those that are unreadable in the store. After new
+     * partitions were checked, also saves their records again, because a lost node may not have saved them.
      *
-     * @param coordinated the records that this node coordinates
+     * @param names the names that a pass has checked
+     * @param whole the partitions that it has read completely
+     * @param coordinated the records that it has found and that this node coordinates
      */
-    synchronized void retryUnreadable(List<ChildRecord> coordinated, boolean sweep, Runnable wake) {
-        if (newlyCoordinated) {
-            newlyCoordinated = false;
+    synchronized void see(Set<String> names, Set<Integer> whole, List<ChildRecord> coordinated, Runnable wake) {
+        if (unseen.removeAll(whole)) {
             registry.saveAgain(
                     coordinated.stream()
                             .filter(record -> record.host() == null && !record.unreadable())
@@ -146,20 +136,18 @@ public final class StoreRestore {
         }
         List<ChildRecord> records =
                 coordinated.stream().filter(ChildRecord::unreadable).toList();
-        if (records.isEmpty()) {
-            unreadable = Set.of();
-            return;
-        }
         for (ChildRecord record : records) {
             ChildFailure why = record.history().lastFailure();
             if (!unreadable.contains(record.name()) && why != null) {
                 LOG.error("child '{}' does not run: {}", record.name(), why.summary());
             }
         }
-        unreadable = records.stream().map(ChildRecord::name).collect(Collectors.toSet());
+        unreadable.removeIf(names::contains);
+        records.forEach(record -> unreadable.add(record.name()));
         List<ChildRecord> stored =
                 records.stream().filter(ChildRecord::isUnreadableInStore).toList();
-        if (sweep && !stored.isEmpty() && !underWay) {
+        if (!stored.isEmpty() && !underWay && time.millis() - mendedMillis >= MEND_MILLIS) {
+            mendedMillis = time.millis();
             execute(() -> mend(stored, wake));
         }
     }
@@ -190,18 +178,15 @@ public final class StoreRestore {
         }
     }
 
-    private int numberOf(Object partitionKey) {
-        return partitions.partitionOf((String) partitionKey);
-    }
-
-    private void restore(Set<Object> keys, Runnable wake) {
+    private void restore(Set<Integer> numbers, Checks checks) {
         try {
-            int restored = registry.restore(keys);
-            finished(keys, null);
+            int restored = registry.restore(partitions.keysOf(numbers));
+            finished(numbers, null);
             if (restored > 0) {
                 LOG.info("{} records of children restored from the store", restored);
             }
-            wake.run();
+            checks.partitions(numbers, 0, WorkQueue.Urgency.SOON);
+            checks.look();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) { // an error too, because the attempt must be repeated
@@ -215,9 +200,10 @@ public final class StoreRestore {
     }
 
     /** Notes the result of an attempt. Returns whether the store has just begun to fail or to work again. */
-    private synchronized boolean finished(Set<Object> keys, @Nullable Throwable newFailure) {
+    private synchronized boolean finished(Set<Integer> numbers, @Nullable Throwable newFailure) {
         if (!outdated) {
-            keys.forEach(key -> checked.add(numberOf(key)));
+            checked.addAll(numbers);
+            unseen.addAll(numbers);
         }
         boolean news = (failure == null) != (newFailure == null);
         failure = newFailure;

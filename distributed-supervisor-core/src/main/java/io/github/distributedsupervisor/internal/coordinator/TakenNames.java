@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Knows which of the names that this node coordinates are taken, even when their records are missing. When someone
@@ -14,65 +16,83 @@ import java.util.concurrent.ConcurrentHashMap;
 public class TakenNames {
 
     private final long keptMillis;
-    /** When each child was started, or its record was last seen. */
-    private final Map<String, Long> present = new ConcurrentHashMap<>();
+    private final ToIntFunction<String> partitionOf;
+    /** By partition, when each child was started or its record was last seen. */
+    private final Map<Integer, Map<String, Long>> present = new ConcurrentHashMap<>();
     /** When the record of each of these names was found to be missing. */
     private final Map<String, Long> missing = new ConcurrentHashMap<>();
 
-    private long lookedAt = Long.MIN_VALUE;
-
     /**
+     * Knows no names yet.
+     *
      * @param keptMillis after this time without a record, a name is free, because the record would have been written
      *     again
      */
-    public TakenNames(long keptMillis) {
+    public TakenNames(long keptMillis, ToIntFunction<String> partitionOf) {
         this.keptMillis = keptMillis;
+        this.partitionOf = partitionOf;
+    }
+
+    private Map<String, Long> presentIn(int partition) {
+        return present.computeIfAbsent(partition, any -> new ConcurrentHashMap<>());
+    }
+
+    /** The names that had a record in this partition. */
+    Set<String> in(int partition) {
+        return presentIn(partition).keySet();
+    }
+
+    /** How many names had a record. */
+    int count() {
+        return present.values().stream().mapToInt(Map::size).sum();
     }
 
     /**
-     * Compares the records that this node coordinates with those of the last call. Must always be called on the same
-     * thread.
+     * Notes the result of a pass. Must always be called on the same thread.
      *
-     * @return the names whose records are missing, but may still be written again
+     * @param names the names that it has checked
+     * @param coordinated tells whether this node coordinates a partition
+     * @param readMillis when the read began; one object for all names, which saves memory
+     * @return those of the names whose records are missing, but may still be written again
      */
-    Set<String> see(List<ChildRecord> coordinated, long nowMillis) {
-        note(coordinated, nowMillis);
-        present.forEach((name, at) -> {
-            if (at < nowMillis && at <= lookedAt) {
-                missing.put(name, nowMillis);
-                present.remove(name, at);
+    Set<String> see(Set<String> names, Map<String, ChildRecord> records, IntPredicate coordinated, Long readMillis) {
+        Set<String> stillMissing = new HashSet<>();
+        missing.values().removeIf(since -> readMillis - since > keptMillis);
+        for (String name : names) {
+            int partition = partitionOf.applyAsInt(name);
+            Map<String, Long> known = presentIn(partition);
+            ChildRecord record = records.get(name);
+            Long at = known.get(name);
+            if (record != null && record.live() && coordinated.test(partition)) {
+                known.put(name, readMillis);
+                missing.remove(name);
+            } else if (record != null || !coordinated.test(partition)) {
+                known.remove(name);
+                missing.remove(name);
+            } else if (at != null && at < readMillis) {
+                missing.put(name, readMillis);
+                known.remove(name, at);
             }
-        });
-        lookedAt = nowMillis;
-        missing.values().removeIf(since -> nowMillis - since > keptMillis);
-        return Set.copyOf(missing.keySet());
-    }
-
-    /** Treats these records as if the last call of {@link #see} had had them. Must be called on the same thread. */
-    void seeSome(List<ChildRecord> records) {
-        note(records, lookedAt);
-    }
-
-    /** @param nowMillis one object for all names, which saves memory */
-    private void note(List<ChildRecord> records, Long nowMillis) {
-        for (ChildRecord record : records) {
-            missing.remove(record.name());
-            if (record.live()) {
-                present.put(record.name(), nowMillis);
-            } else {
-                present.remove(record.name());
+            if (missing.containsKey(name)) {
+                stillMissing.add(name);
             }
         }
+        return stillMissing;
+    }
+
+    boolean anyMissing() {
+        return !missing.isEmpty();
     }
 
     /** Notes that a child was started. */
     void started(String name, long nowMillis) {
-        present.put(name, nowMillis);
+        presentIn(partitionOf.applyAsInt(name)).put(name, nowMillis);
     }
 
     /** Whether a name without a record may still belong to a child. */
     protected boolean isTaken(String name, long nowMillis) {
+        boolean known = presentIn(partitionOf.applyAsInt(name)).containsKey(name); // first: see() moves it
         Long since = missing.get(name);
-        return present.containsKey(name) || (since != null && nowMillis - since <= keptMillis);
+        return known || (since != null && nowMillis - since <= keptMillis);
     }
 }

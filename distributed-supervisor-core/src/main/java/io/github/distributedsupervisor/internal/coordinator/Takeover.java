@@ -2,24 +2,20 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +24,8 @@ final class Takeover {
 
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
     private static final long ANSWER_MILLIS = 10_000;
+    private static final long RETRY_MILLIS = 100;
+    private static final long TOO_FEW_MILLIS = 500;
 
     private final NodeContext context;
     private final Host host;
@@ -35,82 +33,76 @@ final class Takeover {
     private final Authority guard;
     private final Threads threads;
     private final long answerMillis;
-    private final Function<Action.Assign, CompletableFuture<NodeReply>> assign;
-    private final Runnable wake;
-    private final LongConsumer wakeAfter;
+    private final Runnable onCleared;
 
     /**
-     * @param assign has a child claimed by its new node
-     * @param wake wakes the {@link ReconcileLoop}
-     * @param wakeAfter wakes it after so many milliseconds, or earlier
+     * The result of a question.
+     *
+     * @param agreed whether the children that nobody runs may be claimed
+     * @param running the children that a node runs
+     * @param againMillis without an agreement, when to ask again
      */
-    Takeover(
-            NodeContext context,
-            Host host,
-            Claims claims,
-            Function<Action.Assign, CompletableFuture<NodeReply>> assign,
-            Runnable wake,
-            LongConsumer wakeAfter) {
+    record Answer(boolean agreed, Set<String> running, long againMillis) {
+
+        static Answer askAgain(long millis) {
+            return new Answer(false, Set.of(), millis);
+        }
+    }
+
+    /** @param onCleared runs when this node may create and claim children again */
+    Takeover(NodeContext context, Host host, Claims claims, Runnable onCleared) {
         this.context = context;
         this.host = host;
         this.claims = claims;
         this.guard = context.guard();
         this.threads = context.threads();
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
-        this.assign = assign;
-        this.wake = wake;
-        this.wakeAfter = wakeAfter;
+        this.onCleared = onCleared;
     }
 
     /**
-     * Asks all nodes whether they run children of lost nodes, and assigns the children that nobody runs. This is
-     * necessary because a record may come from a backup that missed the last claim. A node that runs such a child
-     * writes the record again by itself.
+     * Asks all nodes whether they run children of lost nodes. This is necessary because a record may come from a backup
+     * that missed the last claim. A node that runs such a child writes the record again by itself.
      *
-     * <p>Nothing is assigned until the nodes that answered are enough, and none of them knows a lost node that could
-     * still run children. If the slice is empty, this only finds out whether this node may create and claim
-     * children again.
+     * <p>There is no agreement until the nodes that answered are enough, and none of them knows a lost node that could
+     * still run children. Without names, this only finds out whether this node may create and claim children again.
      *
-     * @return true when the claims have ended; false when nothing was assigned
+     * @param names the incarnations in the records
+     * @param view the cluster for which their claims were decided
+     * @param then gets the result later, on the control thread
      */
-    CompletableFuture<Boolean> askThenAssign(WaitingClaims.Slice slice) {
-        ClusterView view = slice.view();
+    void ask(Map<String, Long> names, ClusterView view, Consumer<Answer> then) {
         if (!view.members().equals(context.directory().members())) {
-            wake.run();
-            return CompletableFuture.completedFuture(false);
+            threads.control().execute(() -> then.accept(Answer.askAgain(0)));
+            return;
         }
-        Map<String, Long> names = new HashMap<>();
-        slice.children().forEach(child -> names.put(child.name(), child.record().incarnation()));
         AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), guard.term());
         long askedAt = context.time().millis();
         Map<String, CompletableFuture<NodeReply>> answers = new LinkedHashMap<>();
         for (String node : guard.witnesses(view)) {
             answers.put(node, context.peers().answer(node, question, answerMillis));
         }
-        return allOf(answers.values())
-                .handleAsync(
+        allOf(answers.values())
+                .whenCompleteAsync(
                         (ignored, failure) -> {
-                            boolean late =
-                                    context.time().millis() - askedAt > answerMillis; // their promises may be over
+                            boolean late = context.time().millis() - askedAt > answerMillis; // the promises may be over
                             if (failure != null
                                     || late
                                     || answers.values().stream().anyMatch(Takeover::isMissing)) {
                                 // a node did not answer: claim nothing until it answers or is no longer a member
                                 LOG.debug("cannot ask all nodes about {} children yet", names.size(), failure);
-                                wakeAfter.accept(100);
-                                return CompletableFuture.completedFuture(false);
+                                then.accept(Answer.askAgain(RETRY_MILLIS));
+                                return;
                             }
                             Map<String, NodeReply> replies = new HashMap<>();
                             answers.forEach((node, answer) -> replies.put(node, answer.getNow(NodeReply.NONE)));
-                            return assignIfAgreed(slice, question, replies);
+                            then.accept(evaluate(question, replies));
                         },
-                        threads.control())
-                .thenComposeAsync(assigned -> assigned, Runnable::run);
+                        threads.control());
     }
 
-    private CompletableFuture<Boolean> assignIfAgreed(
-            WaitingClaims.Slice slice, AuditRequest.AskTakeover question, Map<String, NodeReply> answers) {
-        Set<String> members = slice.view().members();
+    private Answer evaluate(AuditRequest.AskTakeover question, Map<String, NodeReply> answers) {
+        Set<String> members = question.members();
         Set<String> running = new HashSet<>(running(question.incarnations()).keySet());
         long holdMillis = guard.giveUp(members);
         for (NodeReply reply : answers.values()) {
@@ -119,27 +111,16 @@ final class Takeover {
             holdMillis = Math.max(holdMillis, answer.holdMillis());
         }
         if (!guard.areEnough(question.term(), answers)) {
-            // no retry: this node loses its lease too, or the change of the term wakes the loop
-            return CompletableFuture.completedFuture(false);
+            return Answer.askAgain(TOO_FEW_MILLIS);
         }
         if (holdMillis > 0) {
-            wakeAfter.accept(holdMillis);
-            return CompletableFuture.completedFuture(false);
+            return Answer.askAgain(holdMillis);
         }
         if (!guard.isClear(members)) {
             guard.cleared(question.term(), members);
-            wake.run();
+            onCleared.run();
         }
-        List<CompletableFuture<NodeReply>> assigned = new ArrayList<>();
-        for (Action.Assign child : slice.children()) {
-            if (!running.contains(child.name())) {
-                assigned.add(assign.apply(child));
-            }
-        }
-        if (!running.isEmpty()) {
-            wakeAfter.accept(500); // an older instance may still be stopping
-        }
-        return allOf(assigned).thenApplyAsync(all -> true, Runnable::run);
+        return new Answer(true, running, 0);
     }
 
     private static CompletableFuture<Void> allOf(Collection<CompletableFuture<NodeReply>> answers) {

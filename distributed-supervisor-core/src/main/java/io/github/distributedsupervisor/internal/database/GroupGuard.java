@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.database;
 
-import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
@@ -16,6 +15,7 @@ import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.group.Successors;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.operations.NodeReport;

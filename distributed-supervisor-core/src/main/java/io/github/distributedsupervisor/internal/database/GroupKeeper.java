@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.database;
 
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.ListChanges;

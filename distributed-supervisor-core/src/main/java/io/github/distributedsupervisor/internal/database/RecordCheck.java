@@ -1,18 +1,18 @@
 package io.github.distributedsupervisor.internal.database;
 
-import java.util.concurrent.CompletableFuture;
-import io.github.distributedsupervisor.internal.support.FatalError;
-import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.StoreCalls;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.records.StoreCalls;
+import io.github.distributedsupervisor.internal.support.FatalError;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -67,7 +67,8 @@ final class RecordCheck {
         if (!atRest || underWay.get()) {
             return;
         }
-        Consumer<Set<String>> compared = guard.beginComparison(context.directory().members());
+        Consumer<Set<String>> compared =
+                guard.beginComparison(context.directory().members());
         if (compared != null) {
             run(() -> compare(compared));
         } else if (isTooOld()) {
@@ -120,7 +121,8 @@ final class RecordCheck {
     CompletableFuture<Boolean> beforeMerge() {
         try {
             return isTooOld() || recentInDoubt.isOver()
-                    ? CompletableFuture.supplyAsync(this::clear, context.threads().store())
+                    ? CompletableFuture.supplyAsync(
+                            this::clear, context.threads().store())
                     : CompletableFuture.completedFuture(false);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);

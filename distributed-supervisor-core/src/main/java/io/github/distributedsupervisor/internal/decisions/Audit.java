@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ public final class Audit {
      * Finds the current problems.
      *
      * @param view the cluster
-     * @param coordinated all records that this node coordinates
+     * @param coordinated the records that are audited
      * @param differences the answers of the nodes: for each node, the children that differ from the records, with their
      *     incarnations; {@link #UNKNOWN} for a child that the node should run but does not have
      */
@@ -94,10 +95,12 @@ public final class Audit {
     /**
      * Adds the problems that were seen in one round.
      *
+     * @param audited tells whether the round has covered a name
      * @return the new findings
      */
-    public Set<Sighting> round(Set<Sighting> seen) {
-        Map<Sighting, Integer> rounds = new HashMap<>();
+    public Set<Sighting> round(Set<Sighting> seen, Predicate<String> audited) {
+        Map<Sighting, Integer> rounds = new HashMap<>(sightings);
+        rounds.keySet().removeIf(sighting -> audited.test(sighting.name()));
         Set<Sighting> found = new HashSet<>();
         for (Sighting sighting : seen) {
             int times = sightings.getOrDefault(sighting, 0) + 1;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.decisions;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.List;
@@ -45,6 +46,15 @@ public record ClusterView(
 
     public boolean alive(@Nullable String node) {
         return node != null && members.contains(node);
+    }
+
+    /** Whether the child should run, but its node is gone and no other one is about to claim it. */
+    public boolean needsClaim(ChildRecord record) {
+        return switch (record.phase()) {
+            case STARTING, RUNNING, RESTARTING -> !alive(record.host());
+            case RELEASED -> !ready(record.target());
+            case STOPPING, REMOVED, QUARANTINED, PASSIVE, UNREADABLE -> false;
+        };
     }
 
     /** The nodes that accept children, in a fixed order. */

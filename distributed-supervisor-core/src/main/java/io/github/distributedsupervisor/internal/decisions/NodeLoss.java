@@ -43,7 +43,7 @@ public final class NodeLoss {
             }
         }
         Map<String, String> nodes = new HashMap<>();
-        ReconcileInput.Limits noMoves = new ReconcileInput.Limits(0, 0, 0, 0, 0, false);
+        ReconcileInput.Limits noMoves = new ReconcileInput.Limits(0, 0, 0, 0, 0, 0);
         for (List<ChildRecord> coordinated : byCoordinator.values()) {
             ReconcileInput input = new ReconcileInput(
                     rest, coordinated, List.of(), List.of(), Set.of(), Set.of(), now, noMoves, PoisonSuspects.NONE);

@@ -13,8 +13,7 @@ public final class OverdueClaims {
 
     private final long afterMillis;
     private final long firstAfterMillis;
-    private Map<String, Unclaimed> unclaimed = Map.of();
-    private boolean coming;
+    private final Map<String, Unclaimed> unclaimed = new HashMap<>();
 
     /** A record that should be claimed or started, and when this node first saw it in this state. */
     private record Unclaimed(long revision, long sinceMillis) {}
@@ -28,11 +27,11 @@ public final class OverdueClaims {
         this.firstAfterMillis = firstAfterMillis;
     }
 
-    /** The names of the children that are overdue now. Children that are not in the lists are forgotten. */
-    public Set<String> find(List<ChildRecord> coordinated, List<ChildRecord> hosted, long nowMillis) {
+    /** Which of the names of a pass are overdue now. Those that are not in its lists are forgotten. */
+    public Set<String> find(
+            Set<String> names, List<ChildRecord> coordinated, List<ChildRecord> hosted, long nowMillis) {
         Map<String, Unclaimed> seen = new HashMap<>();
         Set<String> overdue = new HashSet<>();
-        coming = false;
         for (List<ChildRecord> records : List.of(coordinated, hosted)) {
             for (ChildRecord record : records) {
                 if (record.phase() != Phase.RELEASED && record.phase() != Phase.STARTING) {
@@ -46,20 +45,11 @@ public final class OverdueClaims {
                 boolean first = record.phase() == Phase.STARTING && !record.established();
                 if (nowMillis - after.sinceMillis() >= (first ? firstAfterMillis : afterMillis)) {
                     overdue.add(record.name());
-                } else if (!first) {
-                    coming = true;
                 }
             }
         }
-        unclaimed = seen;
+        names.forEach(unclaimed::remove);
+        unclaimed.putAll(seen);
         return overdue;
-    }
-
-    /**
-     * Whether, at the last call of {@link #find}, children that have run before were waiting for a node and were not
-     * overdue yet. First starts do not count, because their callers wait and ask again.
-     */
-    public boolean anyClaimPending() {
-        return coming;
     }
 }

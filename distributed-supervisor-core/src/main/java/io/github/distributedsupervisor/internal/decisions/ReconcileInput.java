@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.decisions;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.List;
 import java.util.Set;
 
@@ -35,22 +34,15 @@ public record ReconcileInput(
                 view, List.of(record), List.of(), List.of(), Set.of(), Set.of(), now, limits, PoisonSuspects.NONE);
     }
 
-    /** How many children are being handed off or started. */
-    public int arriving() {
-        return (int) coordinated.stream()
-                .filter(record -> record.phase() == Phase.RELEASED || record.phase() == Phase.STARTING)
-                .count();
-    }
-
     /**
      * How fast children may move.
      *
      * @param stableAfterMillis how long the cluster must be unchanged before children are moved to balance the nodes
-     * @param maxConcurrentMoves how many children this coordinator moves at the same time
+     * @param maxConcurrentMoves how many moves for balance may wait or be under way
      * @param tombstoneMillis how long the record of a removed child, its tombstone, is kept
      * @param minResidencyMillis how long a child that has moved stays before it may be moved again to balance the nodes
      * @param wakeAheadMillis how long before its next run a sleeping child is woken, so that the run is on time
-     * @param oneMoveAtATime whether only one child may move at a time, also from a node that is shutting down
+     * @param sweepMillis the interval of the sweeps
      */
     public record Limits(
             long stableAfterMillis,
@@ -58,5 +50,5 @@ public record ReconcileInput(
             long tombstoneMillis,
             long minResidencyMillis,
             long wakeAheadMillis,
-            boolean oneMoveAtATime) {}
+            long sweepMillis) {}
 }

@@ -3,13 +3,12 @@ package io.github.distributedsupervisor.internal.decisions;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,72 +17,88 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reconciler {
 
+    /** After this time a claim or start is overdue. */
+    public static final long OVERDUE_MILLIS = 1_500;
+    /** Claims and moves wait for their turn, and ask for a check when they fail. This check is only a fallback. */
+    public static final int PACED_SWEEPS = 5;
+    /** Whether a suspect may start also depends on children of other coordinators. */
+    private static final long SUSPECT_MILLIS = 250;
+
+    private static final long SOONEST_MILLIS = 50;
+
+    /** Gets the names about which there may be something to do later, even if no record and no member changes. */
+    public interface Later {
+
+        /** May be called several times for a name; the earliest time counts. */
+        void check(String name, long afterMillis);
+    }
+
     private Reconciler() {}
 
     /** The actions for this node, in any order. Empty when there are no differences. */
     public static List<Action> decide(ReconcileInput input) {
+        return decide(input, (name, afterMillis) -> {});
+    }
+
+    /** Like {@link #decide(ReconcileInput)}, and also says when to decide again. */
+    public static List<Action> decide(ReconcileInput input, Later later) {
         List<Action> actions = new ArrayList<>();
         decideAsHost(input, actions);
-        decideAsCoordinator(input, actions);
+        actions.forEach(action -> later.check(action.name(), soon(input)));
+        for (LocalChild child : input.children()) {
+            if (!child.settled()) {
+                later.check(child.name(), soon(input));
+            }
+        }
+        for (ChildRecord record : input.hosted()) {
+            if (record.phase() == Phase.STARTING) {
+                later.check(record.name(), soon(input));
+            }
+        }
+        decideAsCoordinator(input, actions, later);
         return actions;
     }
 
-    /**
-     * The names about which {@link #decide} may soon have something to do, even if no record and no member changes. These
-     * are the children with an action, those that are starting, moving or stopping, those that belong on another node
-     * but have moved too recently, and sleeping children with a run that is due by the given time.
-     *
-     * @param decided the result of {@link #decide}
-     * @param until epoch millis
-     */
-    public static Set<String> unsettled(ReconcileInput input, List<Action> decided, long until) {
-        Placer placer = new Placer(input.view());
-        Set<String> names = new HashSet<>();
-        decided.forEach(action -> names.add(action.name()));
-        input.children().stream().filter(child -> !child.settled()).forEach(child -> names.add(child.name()));
-        input.coordinated().stream()
-                .filter(record -> !isSettled(input, record, until, placer))
-                .forEach(record -> names.add(record.name()));
-        return names;
+    private static long soon(ReconcileInput input) {
+        return Math.min(OVERDUE_MILLIS, input.limits().sweepMillis());
     }
 
-    private static boolean isSettled(ReconcileInput input, ChildRecord record, long until, Placer placer) {
-        String host = record.host();
+    /**
+     * When to decide about a record again; null for not before it changes.
+     *
+     * @param action what was decided about it
+     */
+    private static @Nullable Long againAfter(
+            ReconcileInput input, ChildRecord record, @Nullable Action action, Placer placer) {
+        if (action instanceof Action.Assign
+                || action instanceof Action.RequestRelease
+                || input.moving().contains(record.name())) {
+            return PACED_SWEEPS * input.limits().sweepMillis();
+        }
+        boolean lost = record.host() != null && !input.view().alive(record.host());
+        if (lost && record.underSuspicion() && placer.choose(record.spec(), null) != null) {
+            return SUSPECT_MILLIS;
+        }
         return switch (record.phase()) {
-            case STARTING, RELEASED, STOPPING, UNREADABLE -> false;
-            case PASSIVE -> !RunPlanner.isDue(record.spec(), until);
-            case RUNNING, RESTARTING ->
-                input.view().alive(host)
-                        && (hasStayed(input, record) || Objects.equals(host, placer.choose(record.spec(), host)));
-            case QUARANTINED, REMOVED -> true;
+            case STARTING, RELEASED, STOPPING, UNREADABLE -> Long.valueOf(soon(input));
+            case PASSIVE -> action != null ? Long.valueOf(soon(input)) : untilItWakes(input, record);
+            case RUNNING, RESTARTING -> lost ? Long.valueOf(soon(input)) : null;
+            case QUARANTINED, REMOVED -> null;
         };
     }
 
-    /**
-     * The children that {@link #decide} did not move only because too many are moving. Empty with other placements than
-     * the default, because these may depend on the numbers of children, which each move changes.
-     *
-     * @param decided the result of {@link #decide}
-     */
-    public static List<String> waitingToMove(ReconcileInput input, List<Action> decided) {
-        Set<String> moving = new HashSet<>(input.moving());
-        decided.stream().filter(Action.RequestRelease.class::isInstance).forEach(action -> moving.add(action.name()));
-        if (moving.isEmpty()
-                || input.limits().oneMoveAtATime()
-                || input.view().strategy() != PartitionOwnerPlacement.INSTANCE) {
-            return List.of();
-        }
-        Placer placer = new Placer(input.view());
-        return input.coordinated().stream()
-                .filter(record -> {
-                    String host = record.host();
-                    return host != null
-                            && !moving.contains(record.name())
-                            && input.view().alive(host)
-                            && decideAboutHosted(input, record, host, 0, placer) != null;
-                })
-                .map(ChildRecord::name)
-                .toList();
+    private static @Nullable Long untilItWakes(ReconcileInput input, ChildRecord record) {
+        PlannedRun run = RunPlanner.first(record.spec());
+        return run == null ? null : run.next() - input.limits().wakeAheadMillis() - input.now();
+    }
+
+    /** For how long a child that belongs elsewhere has to stay at least. */
+    private static long mustStayMillis(ReconcileInput input, ChildRecord record) {
+        ReconcileInput.Limits limits = input.limits();
+        long left = Math.max(
+                limits.stableAfterMillis() - input.view().stableMillis(),
+                record.history().movedAt() + limits.minResidencyMillis() - input.now());
+        return left > 0 ? Math.max(SOONEST_MILLIS, left) : PACED_SWEEPS * limits.sweepMillis();
     }
 
     private static void decideAsHost(ReconcileInput input, List<Action> actions) {
@@ -146,13 +161,17 @@ public final class Reconciler {
         } // otherwise this is the last node, which has already saved a newer record of the child
     }
 
-    private static void decideAsCoordinator(ReconcileInput input, List<Action> actions) {
+    private static void decideAsCoordinator(ReconcileInput input, List<Action> actions, Later later) {
         Placer placer = new Placer(input.view());
         PoisonCheck poisonCheck = new PoisonCheck(
                 input.view(), input.suspects(), input.now(), record -> placer.choose(record.spec(), null) != null);
-        int moves = input.moving().size() + (input.limits().oneMoveAtATime() ? input.arriving() : 0);
+        int moves = input.moving().size();
         for (ChildRecord record : input.coordinated()) {
-            Action action = decideAboutRecord(input, record, moves, placer, poisonCheck);
+            Action action = decideAboutRecord(input, record, moves, placer, poisonCheck, later);
+            Long again = againAfter(input, record, action, placer);
+            if (again != null) {
+                later.check(record.name(), again);
+            }
             if (action != null) {
                 actions.add(action);
             }
@@ -163,7 +182,7 @@ public final class Reconciler {
     }
 
     private static @Nullable Action decideAboutRecord(
-            ReconcileInput input, ChildRecord record, int moves, Placer placer, PoisonCheck poisonCheck) {
+            ReconcileInput input, ChildRecord record, int moves, Placer placer, PoisonCheck poisonCheck, Later later) {
         return switch (record.phase()) {
             case REMOVED -> {
                 boolean expired =
@@ -180,7 +199,7 @@ public final class Reconciler {
                 String host = record.host();
                 yield host == null || !input.view().alive(host)
                         ? decideAboutUnhosted(record, placer, poisonCheck)
-                        : decideAboutHosted(input, record, host, moves, placer);
+                        : decideAboutHosted(input, record, host, moves, placer, later);
             }
         };
     }
@@ -215,7 +234,7 @@ public final class Reconciler {
     }
 
     private static @Nullable Action decideAboutHosted(
-            ReconcileInput input, ChildRecord record, String host, int moves, Placer placer) {
+            ReconcileInput input, ChildRecord record, String host, int moves, Placer placer, Later later) {
         ClusterView view = input.view();
         boolean movable = record.phase() == Phase.RUNNING || record.phase() == Phase.RESTARTING;
         if (!movable || input.moving().contains(record.name())) {
@@ -227,7 +246,11 @@ public final class Reconciler {
             boolean leaves = view.stateOf(host) == NodeState.EVICTING && placer.anyReady();
             return leaves ? new Action.RequestRelease(record, host, null) : null;
         }
-        if (better.equals(host) || !mayMove(input, record, host, moves)) {
+        if (better.equals(host)) {
+            return null;
+        }
+        if (!mayMove(input, record, host, moves)) {
+            later.check(record.name(), mustStayMillis(input, record));
             return null;
         }
         placer.moved(host, better);
@@ -252,9 +275,6 @@ public final class Reconciler {
 
     private static boolean mayMove(ReconcileInput input, ChildRecord record, String host, int moves) {
         ClusterView view = input.view();
-        if (input.limits().oneMoveAtATime() && moves > 0) {
-            return false;
-        }
         return switch (view.stateOf(host)) {
             case READY -> mayMoveForBalance(input, record, moves);
             case DRAINING -> false; // a move takes much longer while Hazelcast migrates the partitions

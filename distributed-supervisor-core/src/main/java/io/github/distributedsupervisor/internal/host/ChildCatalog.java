@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The children that this node counts and lists for operators: those that run here, and those that this node coordinates
@@ -25,8 +25,16 @@ public final class ChildCatalog {
     private final ChildIndex elsewhere = new ChildIndex();
     private volatile Predicate<String> coordinatedHere = name -> false;
 
-    /** Sets the function that tells whether this node coordinates a name. */
-    public void coordinatedHere(Predicate<String> newCoordinatedHere) {
+    private volatile Consumer<String> onRest = name -> {};
+
+    /**
+     * Connects the catalog with the coordinator.
+     *
+     * @param newCoordinatedHere tells whether this node coordinates a name
+     * @param newOnRest gets such a name when its child has left this node without moving, so that a pass checks it
+     */
+    public void coordinatedHere(Predicate<String> newCoordinatedHere, Consumer<String> newOnRest) {
+        this.onRest = newOnRest;
         this.coordinatedHere = newCoordinatedHere;
     }
 
@@ -42,19 +50,20 @@ public final class ChildCatalog {
         boolean rests = record.phase() == Phase.QUARANTINED || record.phase() == Phase.PASSIVE;
         if (rests && coordinatedHere.test(record.name())) { // otherwise its coordinator adds it at the next sweep
             elsewhere.note(record.name(), entry(record, ChildDescriptions.statusOf(record)));
+            onRest.accept(record.name());
         }
     }
 
     /**
      * Updates the children that run on no living node.
      *
-     * @param names the names to update; null for all
+     * @param names the names to update
      * @param records those records of these names that this node coordinates
      * @param unhosted tells whether no living node runs the child
      * @param status returns the status of such a child
      */
     public void coordinates(
-            @Nullable Set<String> names,
+            Set<String> names,
             List<ChildRecord> records,
             Predicate<ChildRecord> unhosted,
             Function<ChildRecord, ChildStatus> status) {
@@ -65,7 +74,7 @@ public final class ChildCatalog {
                 elsewhere.note(record.name(), entry(record, status.apply(record)));
             }
         }
-        for (String name : names == null ? elsewhere.names() : names) {
+        for (String name : names) {
             if (!seen.contains(name)) {
                 elsewhere.forget(name);
             }

@@ -1,9 +1,5 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.decisions.Action;
-import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
-import java.util.List;
-
 /**
  * Lets the first child move to a new process alone. Its start takes up to a second on a small machine, because the
  * process still has to load classes. Until it has started here, the other children keep running on their old nodes.
@@ -24,24 +20,11 @@ public final class ColdStart {
     }
 
     /**
-     * Called with the actions that the {@code Reconciler} has returned. Checks whether the first child is already
-     * moving, or is requested by one of these actions.
-     *
-     * @return how long the other children still wait at most, in milliseconds; 0 when none has to wait
-     */
-    public long decided(ReconcileInput input, List<Action> actions, long nowMillis) {
-        boolean waited = !input.moving().isEmpty()
-                || input.arriving() > 0
-                || actions.stream().anyMatch(Action.RequestRelease.class::isInstance);
-        return waited ? asked(nowMillis) : 0;
-    }
-
-    /**
      * Called when the first child is moving or was requested.
      *
      * @return how long the other children still wait at most, in milliseconds; 0 when they may move now
      */
-    long asked(long nowMillis) {
+    public long asked(long nowMillis) {
         if (askedAt == NEVER) {
             askedAt = nowMillis;
         }

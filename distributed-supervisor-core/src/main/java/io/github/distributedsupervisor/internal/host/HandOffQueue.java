@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.support.ControlThread;
+import io.github.distributedsupervisor.internal.support.Window;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import java.util.ArrayDeque;
-import java.util.HashSet;
-import java.util.Queue;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -16,15 +15,19 @@ public final class HandOffQueue {
 
     static final int AT_A_TIME = 32;
 
-    private record Waiting(String name, Runnable handOff) {}
+    /** {@link #limitFor} ends the wait for slow children. */
+    private static final long SLOW_MILLIS = 3_600_000;
 
     private final ControlThread threads;
-    private final Set<String> underWay = new HashSet<>();
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Window window;
+    /** How each hand-off under way frees its place. */
+    private final Map<String, Runnable> underWay = new HashMap<>();
+
     private boolean limited;
 
     HandOffQueue(ControlThread threads) {
         this.threads = threads;
+        this.window = new Window(threads, () -> limited ? AT_A_TIME : Integer.MAX_VALUE, SLOW_MILLIS);
     }
 
     /** Limits the hand-offs for this time. After it, all begin at once. Any thread. */
@@ -33,7 +36,7 @@ public final class HandOffQueue {
             limited = true;
             threads.after(millis, () -> {
                 limited = false;
-                beginNext();
+                window.open();
             });
         });
     }
@@ -50,23 +53,23 @@ public final class HandOffQueue {
             }
             replyTo.accept(reply);
         };
-        waiting.add(new Waiting(name, () -> handOff.accept(answer)));
-        beginNext();
+        if (window.has(name)) {
+            replyTo.accept(NodeReply.RETRY); // another coordinator has asked before
+            return;
+        }
+        window.add(name, false, ended -> {
+            underWay.put(name, ended);
+            handOff.accept(answer);
+        });
     }
 
     /** Called when the new node has answered the claim, or when no claim is sent. Any thread. */
     void ended(String name) {
         threads.control().execute(() -> {
-            underWay.remove(name);
-            beginNext();
+            Runnable free = underWay.remove(name);
+            if (free != null) {
+                free.run();
+            }
         });
-    }
-
-    private void beginNext() {
-        while (!waiting.isEmpty() && (!limited || underWay.size() < AT_A_TIME)) {
-            Waiting next = waiting.remove();
-            underWay.add(next.name());
-            next.handOff().run();
-        }
     }
 }

@@ -80,7 +80,14 @@ public final class RegistryWhereabouts implements Whereabouts {
                     ? wake(name)
                     : CompletableFuture.completedFuture(Found.NOTHING);
         }
-        return record.phase() == Phase.PASSIVE ? wake(name) : CompletableFuture.completedFuture(locate(record));
+        if (record.phase() == Phase.PASSIVE) {
+            return wake(name);
+        }
+        Found found = locate(record);
+        // the coordinator puts the child first, and answers when it runs
+        return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
+                ? wake(name)
+                : CompletableFuture.completedFuture(found);
     }
 
     private Found locate(ChildRecord record) {
@@ -121,7 +128,10 @@ public final class RegistryWhereabouts implements Whereabouts {
         return wake.apply(name)
                 .thenApplyAsync(
                         reply -> switch (reply.status()) {
-                            case OK, TAKEN -> Found.ON_ITS_WAY;
+                            case OK, TAKEN -> {
+                                String node = reply.host();
+                                yield node == null ? Found.ON_ITS_WAY : Found.at(node);
+                            }
                             case NONE -> Found.NOTHING;
                             default ->
                                 Found.refused((types.startsOnDemand(name)

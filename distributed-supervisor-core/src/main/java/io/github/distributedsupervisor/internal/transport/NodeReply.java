@@ -121,6 +121,16 @@ public record NodeReply(
         return new NodeReply(Status.NONE, confirmedBefore ? 1 : 0, null, null, Map.of(), null);
     }
 
+    /** Answers WAKE. The node is null while the child is still on its way. */
+    public static NodeReply runsOn(@Nullable String node) {
+        return new NodeReply(Status.OK, 0, node, null, Map.of(), null);
+    }
+
+    /** In an OK to WAKE: the node of the child; null when the coordinator does not tell it. */
+    public @Nullable String host() {
+        return status == Status.OK ? text : null;
+    }
+
     public static NodeReply relayed(Announcement announcement, String confirmedBy) {
         return new NodeReply(Status.OK, 0, confirmedBy, null, Map.of(), announcement);
     }

@@ -173,8 +173,13 @@ public sealed interface NodeRequest {
         /**
          * To all, from {@code coordinator}: these records name you as the host. Repair those that you do not run, and
          * reply with the other children that you run.
+         *
+         * @param partitions the partitions that are meant; null for all that the sender coordinates
          */
-        record Compare(String coordinator, Map<String, Long> incarnations) implements AuditRequest {}
+        record Compare(
+                String coordinator,
+                Map<String, Long> incarnations,
+                @Nullable Set<Integer> partitions) implements AuditRequest {}
     }
 
     /** The question of an operator. Changes nothing, and is answered on the threads for queries. */

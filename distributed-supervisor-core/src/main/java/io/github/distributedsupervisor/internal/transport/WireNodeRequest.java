@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,6 +136,9 @@ final class WireNodeRequest {
         } else if (request instanceof AuditRequest.Compare compare) {
             node = compare.coordinator();
             numbers = compare.incarnations();
+            if (compare.partitions() != null) {
+                name = compare.partitions().stream().map(String::valueOf).collect(Collectors.joining(" "));
+            }
         }
     }
 
@@ -173,7 +178,15 @@ final class WireNodeRequest {
             case BULLETIN -> new MembershipRequest.Bulletin(name, requireNonNull(id));
             case ASK_TAKEOVER ->
                 new AuditRequest.AskTakeover(numbers, node == null ? Set.of() : Set.of(node.split(" ")), number);
-            case COMPARE -> new AuditRequest.Compare(requireNonNull(node), numbers);
+            case COMPARE ->
+                new AuditRequest.Compare(
+                        requireNonNull(node),
+                        numbers,
+                        name.isEmpty()
+                                ? null
+                                : Stream.of(name.split(" ", -1))
+                                        .map(Integer::valueOf)
+                                        .collect(Collectors.toSet()));
             case LIST -> requireNonNull(listing);
             case COUNT -> new Query.Count();
             case INSPECT -> new Query.Inspect(name);

@@ -40,7 +40,7 @@ class WaitingRequestsTest {
         for (long i = 0; i < 100_000; i++) {
             names.put("child-" + i, i);
         }
-        AuditRequest.Compare request = new AuditRequest.Compare("coordinator", names);
+        AuditRequest.Compare request = new AuditRequest.Compare("coordinator", names, null);
 
         for (int i = 0; i < 10; i++) {
             queries.compare(request, replies::add);

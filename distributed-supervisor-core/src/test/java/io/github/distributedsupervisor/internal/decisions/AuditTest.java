@@ -89,23 +89,23 @@ class AuditTest {
     @EnumSource
     void countsFindingOnceAfterThreeSweeps(Finding finding) {
         Audit audit = new Audit();
-        assertThat(audit.round(only(finding))).isEmpty();
-        assertThat(audit.round(only(finding))).isEmpty();
+        assertThat(audit.round(only(finding), name -> true)).isEmpty();
+        assertThat(audit.round(only(finding), name -> true)).isEmpty();
         assertThat(audit.count(finding)).isZero();
 
-        assertThat(audit.round(only(finding))).isEqualTo(only(finding));
-        assertThat(audit.round(only(finding))).isEmpty();
+        assertThat(audit.round(only(finding), name -> true)).isEqualTo(only(finding));
+        assertThat(audit.round(only(finding), name -> true)).isEmpty();
         assertThat(audit.count(finding)).isEqualTo(1);
     }
 
     @Test
     void ignoresFindingRepairedInBetween() {
         Audit audit = new Audit();
-        audit.round(only(Finding.MISSING));
-        audit.round(only(Finding.MISSING));
-        audit.round(Set.of());
-        audit.round(only(Finding.MISSING));
-        audit.round(only(Finding.DUPLICATE));
+        audit.round(only(Finding.MISSING), name -> true);
+        audit.round(only(Finding.MISSING), name -> true);
+        audit.round(Set.of(), name -> true);
+        audit.round(only(Finding.MISSING), name -> true);
+        audit.round(only(Finding.DUPLICATE), name -> true);
 
         assertThat(audit.count(Finding.MISSING)).isZero();
         assertThat(audit.count(Finding.DUPLICATE)).isZero();

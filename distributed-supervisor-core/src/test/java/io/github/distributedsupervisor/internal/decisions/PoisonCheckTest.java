@@ -255,7 +255,7 @@ class PoisonCheckTest {
                 Set.of(),
                 Set.of(),
                 NOW,
-                new ReconcileInput.Limits(1_000, 2, 60_000, 0, 0, false),
+                new ReconcileInput.Limits(1_000, 2, 60_000, 0, 0, 2_000),
                 new PoisonSuspects(lostAt, recentDeaths, known)));
     }
 

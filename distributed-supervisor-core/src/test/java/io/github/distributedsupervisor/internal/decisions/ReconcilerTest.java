@@ -34,7 +34,6 @@ class ReconcilerTest {
     private final Set<String> moving = new HashSet<>();
     private final Set<String> overdue = new HashSet<>();
     private long minResidencyMillis;
-    private boolean alone;
     private String owner = "a";
     private long stableMillis = 10_000;
 
@@ -282,27 +281,34 @@ class ReconcilerTest {
         assertThat(decide()).hasSize(1).first().isInstanceOf(Action.RequestRelease.class);
     }
 
+    /** When each name is to be checked again. */
+    private Map<String, Long> later(long now) {
+        Map<String, Long> later = new HashMap<>();
+        Reconciler.decide(input(now), (name, millis) -> later.merge(name, millis, Math::min));
+        return later;
+    }
+
     @Test
-    void misplacedChildThatMustStayIsUnsettled() {
+    void misplacedChildIsCheckedWhenItMayMove() {
         minResidencyMillis = 500;
         coordinated.add(movedAt(NOW));
-        assertThat(Reconciler.unsettled(input(NOW + 499), List.of(), NOW + 30_000))
-                .hasSize(1);
-        assertThat(Reconciler.unsettled(input(NOW + 500), List.of(), NOW + 30_000))
-                .isEmpty();
+        assertThat(later(NOW + 100).values()).containsExactly(400L);
+
+        stableMillis = 300;
+        assertThat(later(NOW + 100).values()).containsExactly(700L);
     }
 
     @Test
-    void childThatMovedToItsPlaceIsSettled() {
+    void childThatMovedToItsPlaceIsNotCheckedAgain() {
         minResidencyMillis = 500;
         coordinated.add(record(Phase.RELEASED, null, 5).claimedBy("a", NOW).running(NOW));
-        assertThat(Reconciler.unsettled(input(NOW), List.of(), NOW + 30_000)).isEmpty();
+        assertThat(later(NOW)).isEmpty();
     }
 
     @Test
-    void childWithActionIsUnsettled() {
-        List<Action> decided = List.of(new Action.StopObsolete("replaced", 5));
-        assertThat(Reconciler.unsettled(input(NOW), decided, NOW)).containsOnly("replaced");
+    void startingChildIsCheckedWhenItWouldBeOverdue() {
+        coordinated.add(named("room-0", Phase.STARTING, "b"));
+        assertThat(later(NOW)).isEqualTo(Map.of("room-0", Reconciler.OVERDUE_MILLIS));
     }
 
     @Test
@@ -363,17 +369,13 @@ class ReconcilerTest {
     }
 
     @Test
-    void childrenBeyondLimitWaitWhileClusterIsStable() {
+    void childrenBeyondLimitAreCheckedAgain() {
         for (int i = 0; i < 4; i++) {
             coordinated.add(named("room-" + i, Phase.RUNNING, "b"));
         }
         coordinated.add(named("in-place", Phase.RUNNING, "a"));
-        moving.add("room-0");
 
-        assertThat(Reconciler.waitingToMove(input(NOW), decide())).containsExactly("room-2", "room-3");
-
-        stableMillis = 0;
-        assertThat(Reconciler.waitingToMove(input(NOW), decide())).isEmpty();
+        assertThat(later(NOW)).containsOnlyKeys("room-0", "room-1", "room-2", "room-3");
     }
 
     @Test
@@ -412,29 +414,6 @@ class ReconcilerTest {
         }
 
         assertThat(decide()).hasSize(5).allMatch(action -> action instanceof Action.RequestRelease);
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = NodeState.class,
-            names = {"READY", "EVICTING"})
-    void newNodeGetsFirstChildAlone(NodeState from) {
-        alone = true;
-        states.put("b", from);
-        for (int i = 0; i < 5; i++) {
-            coordinated.add(named("room-" + i, Phase.RUNNING, "b"));
-        }
-        assertThat(decide()).hasSize(1).first().isInstanceOf(Action.RequestRelease.class);
-
-        moving.add("room-3");
-        assertThat(decide()).isEmpty();
-
-        moving.clear();
-        coordinated.set(3, named("room-3", Phase.STARTING, "a"));
-        assertThat(decide()).isEmpty();
-
-        coordinated.set(3, named("room-3", Phase.RELEASED, null));
-        assertThat(decide()).hasSize(1).first().isInstanceOf(Action.Assign.class);
     }
 
     @Test
@@ -520,7 +499,7 @@ class ReconcilerTest {
                 moving,
                 overdue,
                 now,
-                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, alone),
+                new ReconcileInput.Limits(1_000, 2, 60_000, minResidencyMillis, 4_000, 2_000),
                 PoisonSuspects.NONE);
     }
 

@@ -237,7 +237,7 @@ final class SimulatedStampede {
                         Set.of(),
                         Set.of(),
                         now,
-                        new ReconcileInput.Limits(1_000, 2, 3_600_000, 0, 0, false),
+                        new ReconcileInput.Limits(1_000, 2, 3_600_000, 0, 0, 2_000),
                         new PoisonSuspects(lost, diedWithSuspects.size(), known)))
                 .forEach(this::run);
     }

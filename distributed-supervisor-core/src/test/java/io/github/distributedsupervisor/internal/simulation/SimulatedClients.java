@@ -83,6 +83,10 @@ final class SimulatedClients {
                 simulation.after(simulation.between(0, until), () -> wake(name));
             }
         }
+        for (int i = 0; i < 12; i++) { // callers ask for children of lost nodes in the same way
+            String name = "child-" + simulation.random.nextInt(6);
+            simulation.after(simulation.between(3_000, until), () -> wake(name));
+        }
         startAndTerminate(IN_TURN, simulation.fewChanges ? 0 : until);
         simulation.after(
                 simulation.between(0, until),
@@ -183,7 +187,7 @@ final class SimulatedClients {
     }
 
     /** Wakes the child, as a waiting message does. */
-    private void wake(String name) {
+    void wake(String name) {
         request(new ChildRequest.Wake(name, null), name, simulation.now() + PATIENCE, status -> {});
     }
 

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -13,6 +12,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.cluster.WeakGuard;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.records.RegistryModel;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
@@ -175,10 +176,10 @@ final class SimulatedNode {
                         reply -> {},
                         reply -> {}) {
                     @Override
-                    protected TakenNames takenNames(Settings all) {
+                    protected TakenNames takenNames(Settings all, PartitionTable partitions) {
                         return simulation.uses(Mitigation.TAKEN_NAMES)
-                                ? super.takenNames(all)
-                                : new TakenNames(0) {
+                                ? super.takenNames(all, partitions)
+                                : new TakenNames(0, partitions::partitionOf) {
                                     @Override
                                     protected boolean isTaken(String name, long nowMillis) {
                                         return false;
@@ -356,7 +357,8 @@ final class SimulatedNode {
 
     /** Whether it is ready and waits for no lost node. */
     boolean isActive() {
-        return isReady() && guard.role().map(role -> role.kind() == NodeRole.Kind.ACTIVE).orElse(true);
+        return isReady()
+                && guard.role().map(role -> role.kind() == NodeRole.Kind.ACTIVE).orElse(true);
     }
 
     /** Whether this is a new process that has never heard of another node. */
@@ -514,7 +516,7 @@ final class SimulatedNode {
     /** Called when members or partition owners have changed. */
     void onEvent() {
         if (getsEvents()) {
-            parts.loop.wake();
+            parts.checks.look();
         }
     }
 

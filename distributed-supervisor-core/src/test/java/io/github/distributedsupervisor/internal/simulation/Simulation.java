@@ -107,7 +107,7 @@ final class Simulation {
     private final Map<String, Integer> crashes = new TreeMap<>();
     private long now = START;
     private long versions;
-    final boolean asIfLarge;
+    boolean asIfLarge;
     /** Whether few changes wait for a confirmation of the lease. Only then do most leases go through the relay. */
     final boolean fewChanges;
 
@@ -182,6 +182,12 @@ final class Simulation {
                 + STABLE_AFTER
                 + 3 * SWEEP); // the lease of a lost node must end first
         long longer = Math.max(scenario.slowestRepairMillis, referee.hasSuspects(grid.only()) ? SUSPECTS_WAIT : 0);
+        if (asIfLarge && scenario == Scenario.CLEARED_MAP) {
+            longer *= 2 * PARTITIONS; // the cursor finds it, and takes one partition at a time
+        }
+        if (store != null) {
+            longer = Math.max(longer, Scenario.STORE.slowestRepairMillis);
+        }
         if (referee.problem(grid.only()) != null) {
             settle(longer);
         }
@@ -208,7 +214,9 @@ final class Simulation {
     }
 
     private boolean quiet() {
-        return grid.quiet() && !grid.only().members().stream().allMatch(SimulatedNode::foreign) && grid.only().members().stream().allMatch(member -> member.isActive() || member.foreign());
+        return grid.quiet()
+                && !grid.only().members().stream().allMatch(SimulatedNode::foreign)
+                && grid.only().members().stream().allMatch(member -> member.isActive() || member.foreign());
     }
 
     void runUntil(long end) {

@@ -47,6 +47,7 @@ class SlowReadTest {
         SimulatedThreads threads = beginSlowRead();
         int before = threads.reads();
 
+        simulation.nodes().get(0).parts().checks.all(); // work for another pass
         threads.reconcile().stall(20_000);
         simulation.runFor(20_100);
 
@@ -70,7 +71,7 @@ class SlowReadTest {
     private SimulatedThreads beginSlowRead() {
         SimulatedNode node = simulation.nodes().get(0);
         node.threads().slowDownReads(Simulation.SWEEP - 100);
-        node.parts().loop.wake();
+        node.parts().checks.all();
         simulation.runFor(50);
         return node.threads();
     }
@@ -86,7 +87,7 @@ class SlowReadTest {
 
         for (SimulatedNode node : simulation.nodes()) {
             node.threads().slowDownReads(node == owner ? 1_000 : 100);
-            node.parts().loop.wake();
+            node.parts().checks.all();
         }
         simulation.runFor(50);
         owner.parts().drain.takeAgain();

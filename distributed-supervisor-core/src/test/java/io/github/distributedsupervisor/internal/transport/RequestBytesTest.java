@@ -90,7 +90,7 @@ class RequestBytesTest {
                 new Sample(new MembershipRequest.RelayLease(SENDER, ID)),
                 new Sample(new MembershipRequest.Bulletin("senders", ID)),
                 new Sample(new AuditRequest.AskTakeover(Map.of("child", 5L), new TreeSet<>(Set.of("a", "b")), 0)),
-                new Sample(new AuditRequest.Compare("coordinator", Map.of("child", 5L))),
+                new Sample(new AuditRequest.Compare("coordinator", Map.of("child", 5L), null)),
                 new Sample(new Query.Listing("pre", "in", ChildStatus.RUNNING, "type", true, 10, "after")),
                 new Sample(new Query.Count()),
                 new Sample(new Query.Inspect("child")),

@@ -1,0 +1,56 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.internal.support.ControlThread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Tells those who wait for a child on which node it runs again. Control thread only, except where noted. */
+public final class Arrivals {
+
+    private final ControlThread threads;
+    private final Map<String, List<Consumer<@Nullable String>>> waiting = new ConcurrentHashMap<>();
+
+    public Arrivals(ControlThread threads) {
+        this.threads = threads;
+    }
+
+    /**
+     * Waits for a child.
+     *
+     * @param mostMillis applies if nobody waits for it yet; otherwise the wait may end earlier
+     * @param then gets the node; null when the time is over, or the child will not come
+     */
+    void await(String name, long mostMillis, Consumer<@Nullable String> then) {
+        List<Consumer<@Nullable String>> others = waiting.get(name);
+        if (others != null) {
+            others.add(then);
+            return;
+        }
+        List<Consumer<@Nullable String>> own = new ArrayList<>(List.of(then));
+        waiting.put(name, own);
+        Future<?> limit = threads.after(mostMillis, () -> {
+            if (waiting.remove(name, own)) {
+                own.forEach(each -> each.accept(null));
+            }
+        });
+        own.add(node -> limit.cancel(false));
+    }
+
+    /** Any thread. */
+    boolean isAwaited(String name) {
+        return waiting.containsKey(name);
+    }
+
+    /** Ends the wait for a child, with its node or without one. */
+    void arrived(String name, @Nullable String node) {
+        List<Consumer<@Nullable String>> all = waiting.remove(name);
+        if (all != null) {
+            all.forEach(each -> each.accept(node));
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.decisions.Action;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
+import io.github.distributedsupervisor.internal.decisions.Reconciler;
+import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Window;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Moves running children to better nodes, a limited number at a time. Control thread only, except where noted. */
+public final class Moves {
+
+    private static final long RETRY_MILLIS = 500;
+    /** A child that takes longer to start on its new node does not hold up the next move. */
+    private static final long ARRIVAL_MILLIS = 500;
+
+    private final NodeContext context;
+    private final Host host;
+    private final Checks checks;
+    private final Arrivals arrivals;
+    private final Window forBalance;
+    /** A node that leaves sets the pace itself, because several coordinators ask it. */
+    private final Window fromLeavingNodes;
+
+    private final Set<String> moving = ConcurrentHashMap.newKeySet();
+    private boolean begun;
+
+    public Moves(NodeContext context, Host host, Checks checks, Arrivals arrivals) {
+        this.context = context;
+        this.host = host;
+        this.checks = checks;
+        this.arrivals = arrivals;
+        long slowMillis = 2 * context.settings().handoffTimeout().toMillis();
+        this.forBalance =
+                new Window(context.threads(), () -> limit(context.settings().maxConcurrentMoves()), slowMillis);
+        this.fromLeavingNodes = new Window(context.threads(), () -> limit(Integer.MAX_VALUE), slowMillis);
+    }
+
+    private int limit(int usual) {
+        return host.coldStart().comesAlone(context.time().millis()) ? 1 : usual;
+    }
+
+    /** The children whose move waits or is under way. Any thread. */
+    Set<String> moving() {
+        return Collections.unmodifiableSet(moving);
+    }
+
+    /**
+     * How many moves for balance a pass may decide. Other placements than the default may depend on the numbers of
+     * children, which each move changes, so their moves must not wait. Any thread.
+     */
+    int mostDecided() {
+        return dependsOnLoads() ? context.settings().maxConcurrentMoves() : Integer.MAX_VALUE;
+    }
+
+    private boolean dependsOnLoads() {
+        return context.settings().placement() != PartitionOwnerPlacement.INSTANCE;
+    }
+
+    /** @param balances false for a child of a node that leaves */
+    void add(Action.RequestRelease request, boolean balances, ReconcileInput.Limits limits) {
+        String name = request.name();
+        if (!moving.add(name)) {
+            return;
+        }
+        if (!begun) {
+            begun = true;
+            var unused = context.threads()
+                    .after(host.coldStart().asked(context.time().millis()), this::open);
+        }
+        AtomicBoolean waited = new AtomicBoolean();
+        (balances ? forBalance : fromLeavingNodes).add(name, false, ended -> {
+            LongConsumer done = againMillis -> ended(name, againMillis, ended);
+            if (waited.get()) {
+                decideAgain(name, limits, done);
+            } else {
+                release(request, done);
+            }
+        });
+        waited.set(true);
+    }
+
+    private void open() {
+        forBalance.open();
+        fromLeavingNodes.open();
+    }
+
+    /** @param againMillis when to check the name again; negative when the child has arrived */
+    private void ended(String name, long againMillis, Runnable freeItsPlace) {
+        moving.remove(name);
+        freeItsPlace.run();
+        open(); // the first child may have ended the cold start
+        if (againMillis >= 0) {
+            checks.names(List.of(name), againMillis);
+        }
+        if (moving.isEmpty() && dependsOnLoads()) {
+            checks.all();
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback continues in both cases
+    private void decideAgain(String name, ReconcileInput.Limits limits, LongConsumer done) {
+        context.registry()
+                .read(name)
+                .thenApplyAsync(
+                        record -> record == null ? null : moveOf(record, limits),
+                        context.threads().control())
+                .whenCompleteAsync(
+                        (request, failure) -> {
+                            if (request == null) {
+                                done.accept(RETRY_MILLIS);
+                            } else {
+                                release(request, done);
+                            }
+                        },
+                        context.threads().control());
+    }
+
+    private Action.@Nullable RequestRelease moveOf(ChildRecord record, ReconcileInput.Limits limits) {
+        ReconcileInput input = ReconcileInput.about(
+                record, context.directory().view(), context.time().epochMillis(), limits);
+        return Reconciler.decide(input).stream()
+                .filter(action -> action instanceof Action.RequestRelease
+                        && context.guard().holds())
+                .map(Action.RequestRelease.class::cast)
+                .findAny()
+                .orElse(null);
+    }
+
+    private void release(Action.RequestRelease request, LongConsumer done) {
+        String name = request.name();
+        String self = context.directory().self();
+        Consumer<NodeReply> released = reply -> {
+            if (reply.status() != NodeReply.Status.OK) {
+                done.accept(RETRY_MILLIS);
+            } else if (self.equals(request.target()) && !runsHere(name)) {
+                arrivals.await(name, ARRIVAL_MILLIS, node -> done.accept(node == null ? 0 : -1));
+            } else {
+                done.accept(RETRY_MILLIS); // in case the claim that the old host sends is lost
+            }
+        };
+        long incarnation = request.record().incarnation();
+        CoordinatedRecords.goOn(
+                () -> {
+                    // only the new coordinator knows how many children may move to it
+                    if (!self.equals(context.directory().coordinatorOf(name))) {
+                        released.accept(NodeReply.RETRY);
+                    } else if (request.host().equals(self)) {
+                        releaseHere(name, incarnation, request.target(), released);
+                    } else {
+                        context.peers()
+                                .ask(
+                                        request.host(),
+                                        new NodeRequest.ChildRequest.Release(name, incarnation, request.target()),
+                                        released);
+                    }
+                },
+                released);
+    }
+
+    private boolean runsHere(String name) {
+        HostedChild child = host.find(name);
+        return child != null && child.settled();
+    }
+
+    /** Hands off a child of this node for its coordinator, when it is its turn. */
+    void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
+        host.handOffInTurn(name, replyTo, answer -> {
+            if (context.guard().holds()) {
+                host.release(name, incarnation, target, context.directory().state() != NodeState.READY, answer);
+            } else {
+                answer.accept(NodeReply.RETRY); // without a lease, the state could not be written
+            }
+        });
+    }
+}
