@@ -8,6 +8,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.MemberTls;
+import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.TestCertificate;
 import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
@@ -189,6 +190,21 @@ class ClusterTlsTest {
     }
 
     @Test
+    void nodeWithoutTlsAsksTheAddressesAtWhichItLooksForOthers() {
+        assertThat(asked(Map.of("port", "6000", "members", "10.0.0.1,10.0.0.2:7000,10.0.1.*", "interface", "10.0.0.9")))
+                .containsExactly("10.0.0.1:6000", "10.0.0.2:7000");
+        assertThat(asked(Map.of("port", "65534"))).containsExactly("127.0.0.1:65534", "127.0.0.1:65535");
+        assertThat(asked(Map.of("kubernetes.service-dns", "localhost"))).contains("localhost:5701");
+    }
+
+    /** Opens no connection. */
+    private static List<String> asked(Map<String, String> properties) {
+        return TlsProbe.addresses(RecommendedHazelcastSettings.membersOnly(config(properties)))
+                .map(address -> address.getHostString() + ":" + address.getPort())
+                .toList();
+    }
+
+    @Test
     void onlyTheDatabaseModeTellsTlsInTheNameOfHazelcastsCluster() {
         assertThat(hazelcastName(Map.of("name", "rooms", "type", "database", "ssl.bundle", "members")))
                 .isEqualTo(hazelcastName(Map.of("name", "rooms", "type", "database")) + "-tls");
@@ -198,8 +214,12 @@ class ClusterTlsTest {
     }
 
     private static String hazelcastName(Map<String, String> properties) {
+        return config(properties).getClusterName();
+    }
+
+    private static Config config(Map<String, String> properties) {
         Cluster bound = new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("", Cluster.class);
-        return HazelcastConfigs.ownConfig(bound, null, null).getClusterName();
+        return HazelcastConfigs.ownConfig(bound, null, null);
     }
 
     /** A node that looks for these others only. */
