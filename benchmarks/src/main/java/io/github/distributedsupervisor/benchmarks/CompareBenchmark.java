@@ -1,12 +1,21 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.FAILOVER;
-import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.HEAP;
-import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.IDLE;
-import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.PEKKO;
-import static io.github.distributedsupervisor.benchmarks.PekkoBenchmark.RAW;
+import static io.github.distributedsupervisor.benchmarks.Measurements.FAILED;
+import static io.github.distributedsupervisor.benchmarks.Measurements.FEW;
+import static io.github.distributedsupervisor.benchmarks.Measurements.HEAP;
+import static io.github.distributedsupervisor.benchmarks.Measurements.IDLE_FEW;
+import static io.github.distributedsupervisor.benchmarks.Measurements.IDLE_MANY;
+import static io.github.distributedsupervisor.benchmarks.Measurements.LOCAL;
+import static io.github.distributedsupervisor.benchmarks.Measurements.NO_QUORUM;
+import static io.github.distributedsupervisor.benchmarks.Measurements.PEKKO;
+import static io.github.distributedsupervisor.benchmarks.Measurements.PLAIN;
+import static io.github.distributedsupervisor.benchmarks.Measurements.REMOTE;
+import static io.github.distributedsupervisor.benchmarks.Measurements.REMOTE_MEDIAN;
+import static io.github.distributedsupervisor.benchmarks.Measurements.STARTER_STARTS;
+import static io.github.distributedsupervisor.benchmarks.Measurements.STARTS;
+import static io.github.distributedsupervisor.benchmarks.Measurements.STORE;
+import static io.github.distributedsupervisor.benchmarks.Measurements.WAIT;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -14,16 +23,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares this library with Pekko, with raw Hazelcast operations and with another build of itself. Runs each benchmark
- * in new processes. Prints a table of medians, and a {@code RATIO} line for each comparison with Pekko or raw operations.
+ * Compares this library with Pekko, with Hazelcast alone and with another build of itself. Prints a table of medians,
+ * and then a {@code RATIO} or {@code COUNT} line for each target.
  */
 public final class CompareBenchmark {
+
+    private static final List<String> PARTS =
+            List.of("failover", "failover-no-quorum", "remote", "local", "starts", "store", "idle", "heap");
 
     private final List<Build> builds = new ArrayList<>();
 
@@ -32,11 +44,26 @@ public final class CompareBenchmark {
     private CompareBenchmark() {}
 
     /**
-     * Arguments: {@code --quick} for one short round, {@code --before} and the benchmarks.jar of another build, and the
-     * name of an SVG file for a picture.
+     * Arguments, all optional:
+     *
+     * <ul>
+     *   <li>the parts to run, by default all: {@code failover}, {@code failover-no-quorum}, {@code remote},
+     *       {@code local}, {@code starts}, {@code store}, {@code idle}, {@code heap}
+     *   <li>{@code --quick} for a short round with few children, which only shows that everything runs
+     *   <li>{@code --children} and a number instead of 103,000, for the failover, idle and heap parts
+     *   <li>{@code -Dpostgresql.url=} and a JDBC URL, without which {@code store} is left out
+     *   <li>{@code --before} and the benchmarks.jar of another build
+     *   <li>the name of an SVG file for a picture
+     * </ul>
      */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException {
+        HostProcess.endOnFailure();
         List<String> options = List.of(arguments);
+        List<String> parts = partsOf(options);
+        boolean quick = options.contains("--quick");
+        int children = options.contains("--children")
+                ? Integer.parseInt(options.get(options.indexOf("--children") + 1))
+                : (quick ? 3_000 : 103_000);
         Path own = Path.of(System.getProperty("java.class.path"));
         Build now = new Build("now", own, new Figures());
         CompareBenchmark benchmark = new CompareBenchmark();
@@ -48,7 +75,7 @@ public final class CompareBenchmark {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
-        benchmark.measure(options.contains("--quick"));
+        benchmark.measure(parts, quick, children);
         benchmark.printTable();
         benchmark.builds.forEach(CompareBenchmark::printRatios);
         for (String option : options) {
@@ -56,6 +83,33 @@ public final class CompareBenchmark {
                 Files.writeString(Path.of(option), picture(now.figures()));
             }
         }
+    }
+
+    private static List<String> partsOf(List<String> options) {
+        String url = "-D" + StarterApplication.URL + "=";
+        List<String> parts = new ArrayList<>();
+        for (Iterator<String> each = options.iterator(); each.hasNext(); ) {
+            String option = each.next();
+            if (PARTS.contains(option)) {
+                parts.add(option);
+            } else if (option.startsWith(url)) {
+                System.setProperty(StarterApplication.URL, option.substring(url.length()));
+            } else if (List.of("--children", "--before").contains(option) && each.hasNext()) {
+                each.next();
+            } else if (!List.of("compare", "--quick").contains(option) && !option.endsWith(".svg")) {
+                throw new IllegalArgumentException("unknown argument " + option + "; the parts are " + PARTS);
+            }
+        }
+        if (parts.isEmpty()) {
+            parts.addAll(PARTS);
+        }
+        if (parts.contains("idle")) {
+            parts.remove("heap"); // it is measured on the way
+        }
+        if (System.getProperty(StarterApplication.URL) == null && parts.remove("store")) {
+            System.err.println("The part 'store' is left out. Put .ci/postgresql before the command to run it.");
+        }
+        return parts;
     }
 
     /** Copies this jar and puts the library of another build into it, so that the same code measures both builds. */
@@ -86,44 +140,32 @@ public final class CompareBenchmark {
                                 "/io/github/distributedsupervisor/(?!benchmarks).*|/META-INF/services/com.hazelcast.*");
     }
 
-    private void measure(boolean quick) throws IOException, InterruptedException {
-        run(0, PekkoBenchmark.class, quick ? "3" : "15");
-        for (int round = 0; round < (quick ? 1 : 5); round++) {
-            run(round, StartBenchmark.class, "10000");
-            if (!quick) {
-                run(round, StartBenchmark.class, "60000");
-                run(round, StartBenchmark.class, "100000", "6");
-            }
-            run(round, RebalanceBenchmark.class);
-        }
-    }
-
-    /** Runs a benchmark once with each build. The builds take turns at being first. */
-    private void run(int round, Class<?> benchmark, String... arguments) throws IOException, InterruptedException {
-        List<Build> inTurn = new ArrayList<>(builds);
-        Collections.rotate(inTurn, round);
-        for (Build build : inTurn) {
-            Process process = HostProcess.java(build.jar().toString(), benchmark, arguments)
-                    .redirectErrorStream(true)
-                    .start();
-            try (BufferedReader output = process.inputReader()) {
-                output.lines().forEach(line -> {
-                    System.err.println(build.name() + ": " + line);
-                    build.figures().read(line);
-                });
-            }
-            if (process.waitFor() != 0) {
-                throw new IllegalStateException(benchmark.getSimpleName() + " failed with the build " + build.name());
+    private void measure(List<String> parts, boolean quick, int children) throws IOException {
+        for (String part : parts) {
+            for (Build build : builds) {
+                long begin = System.nanoTime();
+                Measurements measurements = new Measurements(build.jar().toString(), quick, children, build.figures());
+                switch (part) {
+                    case "failover" -> measurements.failover(true);
+                    case "failover-no-quorum" -> measurements.failover(false);
+                    case "remote" -> measurements.remote();
+                    case "local" -> measurements.local();
+                    case "starts" -> measurements.starts();
+                    case "store" -> measurements.store();
+                    case "idle" -> measurements.idle();
+                    default -> measurements.heap();
+                }
+                System.err.printf("%s (%s) took %.0f s%n", part, build.name(), (System.nanoTime() - begin) / 1e9);
             }
         }
     }
 
     private void printTable() {
-        System.out.printf("%-60s", "median (least to most)");
+        System.out.printf("%-64s", "median (least to most)");
         builds.forEach(build -> System.out.printf("%12s %-28s", build.name(), ""));
         System.out.println(builds.size() > 1 ? "now / before" : "");
         for (String name : builds.get(0).figures().names()) {
-            System.out.printf("%-60s", name);
+            System.out.printf("%-64s", name);
             for (Build build : builds) {
                 List<Double> values = build.figures().of(name).stream().sorted().toList();
                 String range = "(" + text(values.get(0)) + " to " + text(values.get(values.size() - 1)) + ")";
@@ -142,31 +184,51 @@ public final class CompareBenchmark {
     }
 
     private static String text(double value) {
-        return String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value);
+        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }
 
     private static void printRatios(Build build) {
-        printRatio(build, "remote_calls_to_raw", "remote calls/s", RAW);
-        printRatio(build, "remote_p50_to_raw", "remote p50 ns", RAW);
-        printRatio(build, "remote_calls_to_pekko", "remote calls/s", PEKKO);
-        printRatio(build, "remote_p50_to_pekko", "remote p50 ns", PEKKO);
-        printRatio(build, "remote_p99_to_pekko", "remote p99 ns", PEKKO);
-        printRatio(build, "local_calls_to_pekko", "local calls/s", PEKKO);
-        printRatio(build, "local_p50_to_pekko", "local p50 ns", PEKKO);
-        printRatio(build, "starts_to_pekko", "starts/s", PEKKO);
-        printRatio(build, "heap_to_pekko", HEAP, PEKKO);
-        printRatio(build, "idle_to_pekko", IDLE, PEKKO);
-        printRatio(build, "failover_to_pekko", FAILOVER, PEKKO);
+        for (String mode : List.of("", NO_QUORUM)) {
+            String suffix = mode.isEmpty() ? "" : "_no_quorum";
+            printFigure(build, "failed_calls" + suffix, FAILED + mode, "0");
+            printRatio(build, "wait_many_to_few" + suffix, WAIT + mode, WAIT + FEW + mode, "at most 2");
+        }
+        printRatio(build, "remote_calls_to_plain", REMOTE, REMOTE + PLAIN, "at least 1.0");
+        printRatio(build, "remote_median_to_plain", REMOTE_MEDIAN, REMOTE_MEDIAN + PLAIN, "at most 1.3");
+        printRatio(build, "remote_calls_to_pekko", REMOTE, REMOTE + PEKKO, "none");
+        printRatio(build, "local_calls_to_pekko", LOCAL, LOCAL + PEKKO, "at least 1.5");
+        printRatio(build, "starts_to_pekko", STARTS, STARTS + PEKKO, "at least 1.0");
+        printRatio(build, "starts_postgresql_to_none", STARTER_STARTS + STORE, STARTER_STARTS, "at least 0.6");
+        printRatio(build, "idle_few_to_hazelcast", IDLE_FEW, IDLE_FEW + PLAIN, "at most 1.5");
+        printRatio(build, "idle_many_to_hazelcast", IDLE_MANY, IDLE_MANY + PLAIN, "at most 1.5");
+        printFigure(build, "heap_bytes_for_a_child", HEAP, "about 800");
     }
 
-    private static void printRatio(Build build, String name, String figure, String peer) {
-        double ratio = Figures.ratio(build.figures().of(figure), build.figures().of(figure + peer));
-        System.out.printf(Locale.ROOT, "RATIO %s%s %.2f%n", name, build.name().equals("now") ? "" : "_before", ratio);
+    private static void printRatio(Build build, String name, String figure, String other, String target) {
+        List<Double> values = build.figures().of(figure);
+        if (!values.isEmpty()) {
+            print("RATIO", build, name, Figures.ratio(values, build.figures().of(other)), target);
+        }
+    }
+
+    private static void printFigure(Build build, String name, String figure, String target) {
+        List<Double> values = build.figures().of(figure);
+        if (!values.isEmpty()) {
+            print("COUNT", build, name, Rounds.median(values), target);
+        }
+    }
+
+    private static void print(String kind, Build build, String name, double value, String target) {
+        String suffix = build.name().equals("now") ? "" : "_before";
+        System.out.printf(Locale.ROOT, "%s %s%s %.2f (target: %s)%n", kind, name, suffix, value, target);
     }
 
     private static String picture(Figures figures) {
         BarChart chart = new BarChart();
-        for (String name : List.of("remote calls/s", "local calls/s", "starts/s", FAILOVER)) {
+        for (String name : List.of(REMOTE, LOCAL, STARTS)) {
+            if (figures.of(name).isEmpty()) {
+                continue;
+            }
             chart.group(
                     name,
                     List.of(

@@ -2,24 +2,24 @@ package io.github.distributedsupervisor.benchmarks;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 
-/** A library that {@link PekkoBenchmark} measures, on two processes. */
+/** What runs in a process that {@link CompareBenchmark} measures. */
 interface Contestant {
 
-    /** How many objects of each process are called. */
+    /** How many objects of each process get the calls of a round. */
     int OBJECTS = 16;
 
+    /** Waits until the cluster has this many nodes that take work. */
+    void awaitNodes(int nodes) throws Exception;
+
     /**
-     * Sends a {@link Quote} to one of the {@link #OBJECTS}, which sends it back.
+     * Prepares the calls of a round. Each sends a {@link Quote} to one of the {@link #OBJECTS}, which sends it back.
      *
-     * @param remote whether the object is in the other process
-     * @param number selects the object, and is part of the quote
+     * @param remote whether the objects are in another process
      */
-    CompletionStage<?> call(boolean remote, long number);
+    LongFunction<CompletionStage<?>> calls(boolean remote) throws Exception;
 
-    /** Sends a {@link Quote} to the object with this name. */
-    CompletionStage<?> call(String name);
-
-    /** Starts new objects. */
+    /** Starts new objects, and returns when other nodes know of each. */
     void start(List<String> names) throws Exception;
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The figures of one build, each with a value for every round. A benchmark prints them, and its parent reads them. */
+/** The figures of one build, each with a value for every round. */
 final class Figures {
 
     private static final String PREFIX = "FIGURE ";
@@ -19,13 +19,9 @@ final class Figures {
         System.out.printf(Locale.ROOT, "%s%s: %.2f%n", PREFIX, name, value);
     }
 
-    /** Adds the figure of a printed line. Ignores other lines. */
-    void read(String line) {
-        if (line.startsWith(PREFIX)) {
-            int colon = line.lastIndexOf(':');
-            values.computeIfAbsent(line.substring(PREFIX.length(), colon), name -> new ArrayList<>())
-                    .add(Double.parseDouble(line.substring(colon + 1)));
-        }
+    void add(String name, double value) {
+        System.err.printf(Locale.ROOT, "%s: %.2f%n", name, value);
+        values.computeIfAbsent(name, each -> new ArrayList<>()).add(value);
     }
 
     Set<String> names() {

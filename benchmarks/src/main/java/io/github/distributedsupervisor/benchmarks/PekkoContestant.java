@@ -3,29 +3,34 @@ package io.github.distributedsupervisor.benchmarks;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.typed.Cluster;
 
-/** Entities of Pekko Cluster Sharding, with its typed API and Jackson CBOR. */
+/**
+ * Entities of Pekko Cluster Sharding, set up as its manual advises: the typed API, Jackson CBOR, the split brain
+ * resolver, ten shards for each node, and no shard before all nodes are up.
+ */
 final class PekkoContestant implements Contestant {
 
-    private static final int FIRST_PORT = 6141;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** Pekko saves the starts that wait together. More would overflow the queue of its remoting. */
+    private static final int STARTS_IN_FLIGHT = 2_000;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final EntityTypeKey<Request> ECHO = EntityTypeKey.create(Request.class, "echo");
 
     private final ActorSystem<Void> system;
     private final ClusterSharding sharding;
-    private final List<String> remote = new ArrayList<>();
-    private final List<String> local = new ArrayList<>();
 
     /** Marks the classes that Jackson serializes. */
     public interface Message {}
@@ -33,52 +38,75 @@ final class PekkoContestant implements Contestant {
     /** A call. The entity sends the quote back to {@code replyTo}. */
     public record Request(Quote quote, ActorRef<Answer> replyTo) implements Message {}
 
-    /** An answer with the quote of the call, and whether the first process sent it. */
-    public record Answer(Quote quote, boolean first) implements Message {}
+    /** An answer with the quote of the call, and the id of the process that sent it. */
+    public record Answer(Quote quote, long process) implements Message {}
 
-    PekkoContestant(boolean first) {
-        Config config = ConfigFactory.parseString(
-                        """
+    /**
+     * @param remembers whether an entity starts again after the loss of its node, as a child does. Like a supervisor
+     *     without a store, Pekko then keeps the names in the memory of several nodes and writes nothing to a disk
+     */
+    PekkoContestant(int nodes, boolean remembers) {
+        Config config = ConfigFactory.parseString("""
                 pekko {
                   loglevel = OFF
                   stdout-loglevel = OFF
                   actor.provider = cluster
                   actor.serialization-bindings { "%s" = jackson-cbor }
                   remote.artery.canonical { hostname = "127.0.0.1", port = %d }
-                  cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
-                  cluster.sharding.rebalance-interval = 1h # so that local entities stay local
-                  cluster.seed-nodes = ["pekko://benchmark@127.0.0.1:%d"]
+                  cluster {
+                    seed-nodes = ["pekko://benchmark@127.0.0.1:%d"]
+                    downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
+                    min-nr-of-members = %d
+                    sharding {
+                      number-of-shards = %d
+                      rebalance-interval = 1h # so that local entities stay local
+                      passivation.strategy = none
+                      remember-entities = %s
+                      distributed-data.durable.keys = []
+                    }
+                  }
                 }
-                """.formatted(Message.class.getName(), first ? FIRST_PORT : FIRST_PORT + 1, FIRST_PORT))
+                """.formatted(
+                                Message.class.getName(),
+                                Loopback.ownPort(),
+                                Loopback.firstPort(),
+                                nodes,
+                                Integer.getInteger("pekko.shards", 10 * nodes),
+                                remembers))
                 .withFallback(ConfigFactory.load());
         system = ActorSystem.create(Behaviors.empty(), "benchmark", config);
         sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(ECHO, context -> echo(first)));
+        sharding.init(Entity.of(ECHO, context -> echo()));
     }
 
-    private static Behavior<Request> echo(boolean first) {
+    private static Behavior<Request> echo() {
+        long process = ProcessHandle.current().pid();
         return Behaviors.receiveMessage(request -> {
-            request.replyTo().tell(new Answer(request.quote(), first));
+            request.replyTo().tell(new Answer(request.quote(), process));
             return Behaviors.same();
         });
     }
 
-    /** Waits for the other process, and finds entities of both. */
-    void startEntities() throws Exception {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        for (int i = 0; remote.size() < OBJECTS || local.size() < OBJECTS; i++) {
-            String id = "echo-" + i;
-            boolean here = ask(id, 0).toCompletableFuture().get().first();
-            List<String> ids = here ? local : remote;
-            if (ids.size() < OBJECTS) {
-                ids.add(id);
-            } else {
-                Thread.sleep(20); // the shards are not spread yet
-            }
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("all entities are in one process");
-            }
+    @Override
+    public void awaitNodes(int nodes) throws InterruptedException {
+        Cluster cluster = Cluster.get(system);
+        while (cluster.state().members().count(member -> member.status().equals(MemberStatus.up())) != nodes) {
+            Thread.sleep(100);
         }
+    }
+
+    @Override
+    public LongFunction<CompletionStage<?>> calls(boolean remote) {
+        long self = ProcessHandle.current().pid();
+        List<String> ids = IntStream.range(0, 100 * OBJECTS)
+                .mapToObj(i -> "echo-" + i)
+                .filter(id -> (ask(id, 0).toCompletableFuture().join().process() != self) == remote)
+                .limit(OBJECTS)
+                .toList();
+        if (ids.size() < OBJECTS) {
+            throw new IllegalStateException("all entities are in one process");
+        }
+        return number -> ask(ids.get((int) (number % OBJECTS)), number);
     }
 
     private CompletionStage<Answer> ask(String id, long number) {
@@ -86,17 +114,7 @@ final class PekkoContestant implements Contestant {
     }
 
     @Override
-    public CompletionStage<?> call(boolean toOther, long number) {
-        return ask((toOther ? remote : local).get((int) (number % OBJECTS)), number);
-    }
-
-    @Override
-    public CompletionStage<?> call(String name) {
-        return ask(name, 0);
-    }
-
-    @Override
     public void start(List<String> names) throws InterruptedException {
-        Rounds.all(names.size(), i -> ask(names.get((int) i), i));
+        Rounds.all(names.size(), STARTS_IN_FLIGHT, i -> ask(names.get((int) i), i));
     }
 }

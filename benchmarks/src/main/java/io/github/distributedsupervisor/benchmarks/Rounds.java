@@ -13,7 +13,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,38 +27,43 @@ final class Rounds {
 
     private Rounds() {}
 
-    /** Measures requests per second, with 500 in flight. */
+    /** Measures requests per second, with 500 in flight. Throws an exception if one fails. */
     static double perSecond(LongFunction<CompletionStage<?>> request) throws InterruptedException {
-        Semaphore free = new Semaphore(IN_FLIGHT);
         long begin = System.nanoTime();
-        long count = 0;
-        while (System.nanoTime() - begin < NANOS) {
-            free.acquire();
-            // not the default executor, which starts a new thread for each answer on small machines
-            request.apply(count++).whenCompleteAsync((answer, failure) -> free.release(), Runnable::run);
-        }
-        free.acquire(IN_FLIGHT);
+        long count = send(sent -> System.nanoTime() - begin < NANOS, IN_FLIGHT, request);
         return count * 1e9 / (System.nanoTime() - begin);
     }
 
     /** Sends this number of requests, with 500 in flight, and waits for all answers. */
     static void all(int count, LongFunction<CompletionStage<?>> request) throws InterruptedException {
-        Semaphore free = new Semaphore(IN_FLIGHT);
+        all(count, IN_FLIGHT, request);
+    }
+
+    static void all(int count, int inFlight, LongFunction<CompletionStage<?>> request) throws InterruptedException {
+        send(sent -> sent < count, inFlight, request);
+    }
+
+    private static long send(LongPredicate goesOn, int inFlight, LongFunction<CompletionStage<?>> request)
+            throws InterruptedException {
+        Semaphore free = new Semaphore(inFlight);
         AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
-        for (int i = 0; i < count; i++) {
+        BiConsumer<Object, @Nullable Throwable> ended = (answer, failure) -> {
+            if (failure != null) {
+                failed.set(failure);
+            }
+            free.release();
+        };
+        long count = 0;
+        while (goesOn.test(count)) {
             free.acquire();
-            request.apply(i)
-                    .whenCompleteAsync(
-                            (answer, failure) -> {
-                                failed.compareAndSet(null, failure);
-                                free.release();
-                            },
-                            Runnable::run);
+            // not the default executor, which starts a new thread for each answer on small machines
+            request.apply(count++).whenCompleteAsync(ended, Runnable::run);
         }
-        free.acquire(IN_FLIGHT);
+        free.acquire(inFlight);
         if (failed.get() != null) {
             throw new IllegalStateException("a request failed", failed.get());
         }
+        return count;
     }
 
     /** Starts children, and fails if one of them does not start. */

@@ -1,50 +1,59 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import java.util.ArrayList;
+import io.github.distributedsupervisor.Quorum;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 
 /** Children of this library. */
 final class SupervisorContestant implements Contestant {
 
+    private final HazelcastInstance hazelcast;
     private final DistributedSupervisor supervisor;
-    private final List<String> remote = new ArrayList<>();
-    private final List<String> local = new ArrayList<>();
 
-    SupervisorContestant(HazelcastInstance hazelcast) {
-        supervisor = DistributedSupervisor.builder(hazelcast)
-                .childType(EchoChild.class)
-                .build();
+    SupervisorContestant(HazelcastInstance hazelcast, DistributedSupervisor supervisor) {
+        this.hazelcast = hazelcast;
+        this.supervisor = supervisor;
     }
 
-    /** Waits for the other process, and starts the children that are called. */
-    void startChildren() throws InterruptedException {
-        while (supervisor.nodes().size() < 2) {
-            Thread.sleep(50);
-        }
-        Thread.sleep(3_000); // until the partitions have moved
-        for (int i = 0; remote.size() < OBJECTS || local.size() < OBJECTS; i++) {
-            String name = "echo-" + i;
-            List<String> names = supervisor.isMine(name) ? local : remote;
-            if (names.size() < OBJECTS) {
-                supervisor.startChild(ChildSpec.of(EchoChild.class).name(name));
-                names.add(name);
-            }
+    static SupervisorContestant with(Quorum quorum) {
+        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(Loopback.config());
+        return new SupervisorContestant(
+                hazelcast,
+                DistributedSupervisor.builder(hazelcast)
+                        .childType(EchoChild.class)
+                        .quorum(quorum)
+                        .startTimeout(Duration.ofMinutes(3))
+                        .build());
+    }
+
+    DistributedSupervisor supervisor() {
+        return supervisor;
+    }
+
+    @Override
+    public void awaitNodes(int nodes) throws InterruptedException {
+        while (supervisor.nodes().size() != nodes
+                || !hazelcast.getPartitionService().isClusterSafe()) {
+            Thread.sleep(100);
         }
     }
 
     @Override
-    public CompletionStage<?> call(boolean toOther, long number) {
-        List<String> names = toOther ? remote : local;
-        return supervisor.callAsync(names.get((int) (number % OBJECTS)), Quote.any(number));
-    }
-
-    @Override
-    public CompletionStage<?> call(String name) {
-        return supervisor.callAsync(name, Quote.any(0));
+    public LongFunction<CompletionStage<?>> calls(boolean remote) {
+        List<String> names = IntStream.range(0, Integer.MAX_VALUE)
+                .mapToObj(i -> "echo-" + i)
+                .filter(name -> supervisor.isMine(name) != remote)
+                .limit(OBJECTS)
+                .toList();
+        start(names);
+        return number -> supervisor.callAsync(names.get((int) (number % OBJECTS)), Quote.any(number));
     }
 
     @Override

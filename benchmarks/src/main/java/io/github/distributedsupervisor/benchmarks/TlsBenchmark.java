@@ -49,9 +49,6 @@ public final class TlsBenchmark {
     private static void compare(
             String bytes, LongFunction<CompletionStage<?>> tls, LongFunction<CompletionStage<?>> plain)
             throws InterruptedException {
-        // a round counts failed calls too, so make sure that they succeed
-        Rounds.all(10_000, tls);
-        Rounds.all(10_000, plain);
         List<Double> with = new ArrayList<>();
         List<Double> without = new ArrayList<>();
         for (int i = -WARM_UP_ROUNDS; i < ROUNDS; i++) {
