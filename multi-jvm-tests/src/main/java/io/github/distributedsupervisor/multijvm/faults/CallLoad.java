@@ -33,6 +33,7 @@ public final class CallLoad implements Runnable {
     private static final long LAST_ANSWERS_SECONDS = 15;
 
     private final DistributedSupervisor supervisor;
+    private final Object message;
     private final int children;
     private final int perSecond;
     private final int tries;
@@ -48,6 +49,7 @@ public final class CallLoad implements Runnable {
     private volatile boolean stopped;
 
     /**
+     * @param message one that adds one to the count of a {@link CounterChild}
      * @param children how many children are called, with the names of {@link CounterChild#nameOf}
      * @param perSecond calls per second
      * @param seed the same seed chooses the same children
@@ -56,12 +58,14 @@ public final class CallLoad implements Runnable {
      */
     public CallLoad(
             DistributedSupervisor supervisor,
+            Object message,
             int children,
             int perSecond,
             long seed,
             int tries,
             Path acknowledgedFile) {
         this.supervisor = supervisor;
+        this.message = message;
         this.children = children;
         this.perSecond = perSecond;
         this.random = new Random(seed);
@@ -115,7 +119,7 @@ public final class CallLoad implements Runnable {
         long began = System.nanoTime();
         CompletableFuture<Long> answer;
         try {
-            answer = supervisor.callAsync(name, CounterChild.INCREMENT);
+            answer = supervisor.callAsync(name, message);
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.test.WitnessLog.Event;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,9 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
     static final String COMMIT = "commit";
 
     static final String COUNT = "count";
+
+    /** In the line of a call: the database has confirmed the count of this line. */
+    static final String STORED = "stored";
 
     // objects, not simple values, so that they pass through the codec
     enum Unit {
@@ -76,16 +80,26 @@ public final class CounterChild implements Child, Stateful<CounterChild.Count> {
     @Override
     public Object onCall(Object message) throws ChildReplyException {
         long began = System.nanoTime();
+        String stored = "";
         if (message.equals(INCREMENT)) {
             count++;
         } else if (message.equals(COMMIT)) {
             count++;
-            here().checkpoint();
+            stored = checkpoint() ? " " + STORED : "";
         } else if (!message.equals(COUNT)) {
             throw new ChildReplyException("unknown message " + message);
         }
-        write(Event.CALL, System.nanoTime() - began > QUICK_NANOS ? " began=" + began : "");
+        write(Event.CALL, stored + (System.nanoTime() - began > QUICK_NANOS ? " began=" + began : ""));
         return count;
+    }
+
+    /** Returns whether the state is in the store. A checkpoint that nobody confirms fails the call, not the child. */
+    private boolean checkpoint() throws ChildReplyException {
+        try {
+            return here().checkpoint().isStored();
+        } catch (SupervisorException e) {
+            throw new ChildReplyException("no checkpoint: " + e);
+        }
     }
 
     @Override

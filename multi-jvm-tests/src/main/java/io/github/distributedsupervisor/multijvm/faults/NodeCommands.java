@@ -60,8 +60,9 @@ final class NodeCommands {
             case "build" -> "released=" + (isReleased() ? 1 : 0);
             case "unconverted" -> "records=" + supervisor.operations().unconvertedRecords();
             case "safe" -> "safe=" + (hazelcast.getPartitionService().isClusterSafe() ? 1 : 0);
-            case "load" ->
+            case "load", "load-commits" ->
                 load(
+                        words[0].equals("load") ? CounterChild.INCREMENT : CounterChild.COMMIT,
                         Integer.parseInt(words[1]),
                         Integer.parseInt(words[2]),
                         Long.parseLong(words[3]),
@@ -114,9 +115,9 @@ final class NodeCommands {
         return running == null ? NO_CALLS : running.counts();
     }
 
-    private synchronized String load(int children, int perSecond, long seed, int tries) {
+    private synchronized String load(Object message, int children, int perSecond, long seed, int tries) {
         Path file = directory.resolve(id + "-" + System.nanoTime() + ".acknowledged");
-        CallLoad started = new CallLoad(supervisor, children, perSecond, seed, tries, file);
+        CallLoad started = new CallLoad(supervisor, message, children, perSecond, seed, tries, file);
         started.start();
         load = started;
         return "loading=1";

@@ -4,19 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.multijvm.faults.Referee.Pause;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
@@ -46,9 +43,10 @@ final class FaultCluster implements AutoCloseable {
     private final Map<NodeProcess, Long> pausedAt = new LinkedHashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
     private long slowestHeal;
-    private String classPath = classPathOfTheBuild();
+    private String classPath = ClassPaths.ofTheBuild();
 
-    private FaultCluster(Scenario scenario) throws IOException {
+    /** Launches no node. */
+    FaultCluster(Scenario scenario) throws IOException {
         this.scenario = scenario;
         this.nodes = new NodeProcess[scenario.nodes];
         this.name = scenario.name + "-" + ProcessHandle.current().pid();
@@ -109,39 +107,30 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    /** Directories come last, because the JVM archives no classes that follow a directory. */
-    private static String classPathOfTheBuild() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .sorted(Comparator.comparing(each -> new File(each).isDirectory()))
-                .collect(Collectors.joining(File.pathSeparator));
-    }
-
     /** Nodes that are launched from now on use this Hazelcast instead of the one of the build. */
     void useHazelcast(Path jar) {
-        classPath = Stream.of(classPathOfTheBuild().split(File.pathSeparator))
-                .map(each -> each.matches(".*hazelcast-[0-9.]+\\.jar") ? jar.toString() : each)
-                .collect(Collectors.joining(File.pathSeparator));
+        classPath = ClassPaths.withHazelcast(jar);
     }
 
-    /** Nodes that are launched from now on use the core of a release, and its libraries. */
+    /** Nodes that are launched from now on use a release, and its libraries. */
     void useRelease(Path jars) {
-        classPath = Stream.concat(
-                        Stream.of(jars.toAbsolutePath() + File.separator + "*"),
-                        Stream.of(classPathOfTheBuild().split(File.pathSeparator))
-                                .filter(each -> !each.contains("distributed-supervisor-core")))
-                .collect(Collectors.joining(File.pathSeparator));
+        classPath = ClassPaths.withRelease(jars);
     }
 
     void useTheBuild() {
-        classPath = classPathOfTheBuild();
+        classPath = ClassPaths.ofTheBuild();
     }
 
     /** Starts a node without waiting for it. */
     void launch(int index, String... jvmOptions) throws IOException {
+        launch(index, FaultNode.class, List.of(jvmOptions));
+    }
+
+    void launch(int index, Class<?> main, List<String> jvmOptions) throws IOException {
         FaultNetwork network = scenario.network;
         List<String> command = new ArrayList<>(network == null ? List.of() : network.commandPrefix(index));
         command.add(NodeProcess.JAVA);
-        command.addAll(List.of(jvmOptions));
+        command.addAll(jvmOptions);
         command.addAll(List.of(
                 "-Xms32m",
                 "-Xmx" + scenario.heap,
@@ -155,7 +144,7 @@ final class FaultCluster implements AutoCloseable {
                 "-Dwitness.hazelcast.log=" + System.getProperty("witness.hazelcast.log", "WARN")));
         command.addAll(FaultTls.arguments(directory));
         command.addAll(optionsOf(index).asArguments());
-        command.addAll(List.of("-cp", classPath, FaultNode.class.getName()));
+        command.addAll(List.of("-cp", classPath, main.getName()));
         nodes[index] = NodeProcess.launch("node-" + index, command, directory);
         all.add(nodes[index]);
     }
@@ -290,7 +279,7 @@ final class FaultCluster implements AutoCloseable {
 
     private List<NodeProcess> awake() {
         return Stream.of(nodes)
-                .filter(node -> node.isAlive() && !pausedAt.containsKey(node))
+                .filter(node -> node != null && node.isAlive() && !pausedAt.containsKey(node))
                 .toList();
     }
 
@@ -343,7 +332,7 @@ final class FaultCluster implements AutoCloseable {
         return whole == nodes.length;
     }
 
-    private static boolean seesAll(Map<String, Long> status, int size, int children) {
+    static boolean seesAll(Map<String, Long> status, int size, int children) {
         return status.get("nodes") == size
                 && status.get("unreachable") == 0
                 && status.get("children") == children

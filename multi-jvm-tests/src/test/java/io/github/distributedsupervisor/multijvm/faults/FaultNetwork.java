@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -16,6 +18,9 @@ import org.junit.jupiter.api.Assumptions;
  */
 final class FaultNetwork implements AutoCloseable {
 
+    static final String DATABASE_ADDRESS = "10.231.77.254";
+
+    private static final String DATABASE_PORT = "database";
     private static final String INTERFACE = "eth0";
     private static final String NARROW = "1mbit";
 
@@ -23,13 +28,16 @@ final class FaultNetwork implements AutoCloseable {
     private final String switchName = prefix + "-switch";
     private final int size;
     private final boolean[][] cut;
+    private final boolean[] withoutDatabase;
     private final Thread removal = new Thread(this::remove, "network removal");
+    private @Nullable String databaseNamespace;
     private double loss;
     private boolean shaped;
 
     private FaultNetwork(int size) {
         this.size = size;
         this.cut = new boolean[size][size];
+        this.withoutDatabase = new boolean[size];
     }
 
     /** Creates the network. If that is not possible, skips the test, or fails if {@code CI=true} is set. */
@@ -37,12 +45,7 @@ final class FaultNetwork implements AutoCloseable {
         FaultNetwork network = new FaultNetwork(size);
         String problem = network.problem();
         if (problem != null) {
-            String message = "no network namespaces (root, iproute2 and iptables are needed): " + problem;
-            if ("true".equals(System.getenv("CI"))) {
-                throw new IllegalStateException(message);
-            }
-            System.out.println("SKIPPED, " + message);
-            Assumptions.abort(message);
+            missing("no network namespaces (root, iproute2 and iptables are needed): " + problem);
         }
         Runtime.getRuntime().addShutdownHook(network.removal);
         try {
@@ -52,6 +55,15 @@ final class FaultNetwork implements AutoCloseable {
             throw e;
         }
         return network;
+    }
+
+    /** Skips the test because it lacks something, or fails if {@code CI=true} is set. */
+    static void missing(String message) {
+        if ("true".equals(System.getenv("CI"))) {
+            throw new IllegalStateException(message);
+        }
+        System.out.println("SKIPPED, " + message);
+        Assumptions.abort(message);
     }
 
     private String problem() throws InterruptedException {
@@ -70,15 +82,24 @@ final class FaultNetwork implements AutoCloseable {
         run("ip -n " + switchName + " link set bridge0 up");
         for (int i = 0; i < size; i++) {
             String node = namespace(i);
-            String port = "port" + i;
             run("ip netns add " + node);
             run("ip -n " + node + " link set lo up");
-            run("ip -n " + switchName + " link add " + port + " type veth peer name " + INTERFACE + " netns " + node);
-            run("ip -n " + switchName + " link set " + port + " master bridge0");
-            run("ip -n " + switchName + " link set " + port + " up");
-            run("ip -n " + node + " address add " + address(i) + "/24 dev " + INTERFACE);
-            run("ip -n " + node + " link set " + INTERFACE + " up");
+            connect(node, "port" + i, address(i));
         }
+    }
+
+    private void connect(String namespace, String port, String address) throws IOException, InterruptedException {
+        run("ip -n " + switchName + " link add " + port + " type veth peer name " + INTERFACE + " netns " + namespace);
+        run("ip -n " + switchName + " link set " + port + " master bridge0");
+        run("ip -n " + switchName + " link set " + port + " up");
+        run("ip -n " + namespace + " address add " + address + "/24 dev " + INTERFACE);
+        run("ip -n " + namespace + " link set " + INTERFACE + " up");
+    }
+
+    /** Lets all nodes reach the namespace of a database, also during a split. That namespace outlives this network. */
+    void connectDatabase(String namespace) throws IOException, InterruptedException {
+        databaseNamespace = namespace;
+        connect(namespace, DATABASE_PORT, DATABASE_ADDRESS);
     }
 
     String address(int node) {
@@ -112,6 +133,14 @@ final class FaultNetwork implements AutoCloseable {
     /** Drops all packets from one node to another, but none in the other direction. */
     void cutOneWay(int from, int to) throws IOException, InterruptedException {
         cut[from][to] = true;
+        apply();
+    }
+
+    /** Drops all packets between these nodes and the database. */
+    void cutOffDatabase(int... nodes) throws IOException, InterruptedException {
+        for (int node : nodes) {
+            withoutDatabase[node] = true;
+        }
         apply();
     }
 
@@ -156,6 +185,7 @@ final class FaultNetwork implements AutoCloseable {
         for (boolean[] row : cut) {
             Arrays.fill(row, false);
         }
+        Arrays.fill(withoutDatabase, false);
         loss = 0;
         apply();
         unshape();
@@ -164,6 +194,9 @@ final class FaultNetwork implements AutoCloseable {
     private void apply() throws IOException, InterruptedException {
         for (int to = 0; to < size; to++) {
             StringBuilder rules = new StringBuilder("*filter\n:INPUT ACCEPT [0:0]\n");
+            if (withoutDatabase[to]) {
+                rules.append("-A INPUT -s " + DATABASE_ADDRESS + " -j DROP\n");
+            }
             for (int from = 0; from < size; from++) {
                 if (cut[from][to]) {
                     rules.append("-A INPUT -s ").append(address(from)).append(" -j DROP\n");
@@ -178,13 +211,23 @@ final class FaultNetwork implements AutoCloseable {
                     "ip netns exec " + namespace(to) + " iptables-restore -w",
                     rules.append("COMMIT\n").toString());
         }
+        if (databaseNamespace != null) {
+            run("ip netns exec " + databaseNamespace + " iptables-restore -w", rulesOfDatabase());
+        }
+    }
+
+    private String rulesOfDatabase() {
+        return IntStream.range(0, size)
+                .filter(node -> withoutDatabase[node])
+                .mapToObj(node -> "-A INPUT -s " + address(node) + " -j DROP\n")
+                .collect(Collectors.joining("", "*filter\n:INPUT ACCEPT [0:0]\n", "COMMIT\n"));
     }
 
     private static void run(String command) throws IOException, InterruptedException {
         run(command, "");
     }
 
-    private static void run(String command, String input) throws IOException, InterruptedException {
+    static void run(String command, String input) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
         try (OutputStream out = process.getOutputStream()) {
@@ -197,13 +240,19 @@ final class FaultNetwork implements AutoCloseable {
     }
 
     private void remove() {
-        List<String> names = new ArrayList<>(List.of(switchName));
-        for (int i = 0; i < size; i++) {
-            names.add(namespace(i));
+        List<String> commands = new ArrayList<>();
+        if (databaseNamespace != null) {
+            // the kernel removes the cables of a deleted namespace later, and the next network needs this name at once
+            commands.add("ip -n " + switchName + " link delete " + DATABASE_PORT);
+            commands.add("ip netns exec " + databaseNamespace + " iptables -w -F INPUT");
         }
-        for (String name : names) {
+        commands.add("ip netns delete " + switchName);
+        for (int i = 0; i < size; i++) {
+            commands.add("ip netns delete " + namespace(i));
+        }
+        for (String command : commands) {
             try {
-                run("ip netns delete " + name);
+                run(command);
             } catch (IOException | IllegalStateException e) {
                 // it does not exist
             } catch (InterruptedException e) {

@@ -12,9 +12,10 @@ import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
-import org.h2.jdbcx.JdbcConnectionPool;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -32,7 +33,11 @@ class JobNode {
     static final String ONCE = "once";
     static final String LOCKED = "locked";
 
-    private static final int BEANS = 5;
+    static final int JOBS = 20;
+    static final String LOCK_TABLE = "create table shedlock(name varchar(64) primary key, lock_until timestamp(3),"
+            + " locked_at timestamp(3), locked_by varchar(255))";
+
+    private static final int BEANS = JOBS / 4;
     private static final long WORK_MILLIS = 20;
 
     private final JobLog log;
@@ -41,26 +46,36 @@ class JobNode {
         this.log = log;
     }
 
-    /** Arguments: the file of the log, the address of the database, and properties of the application. */
+    /** Arguments: the file of the log, and properties of the application. */
     public static void main(String[] arguments) throws IOException {
         JobLog log = new JobLog(arguments[0]);
-        JdbcTemplate database = new JdbcTemplate(JdbcConnectionPool.create(arguments[1], "sa", ""));
-        LockingTaskExecutor locks = new DefaultLockingTaskExecutor(
+        new SpringApplicationBuilder(JobNode.class)
+                .initializers((GenericApplicationContext context) -> register(context, log))
+                .listeners(new Leaving())
+                .run(arguments);
+        Answers.serve(question -> ""); // the test has no questions
+    }
+
+    /** Adds the jobs to an application that has this class among its sources. */
+    static void register(GenericApplicationContext context, JobLog log) {
+        context.registerBean(JobLog.class, () -> log);
+        for (int i = 0; i < BEANS; i++) {
+            String locked = LOCKED + i;
+            context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
+            context.registerBean(
+                    locked,
+                    LockedJobs.class,
+                    () -> new LockedJobs(locked, log, context.getBean(LockingTaskExecutor.class)));
+        }
+    }
+
+    @Bean
+    LockingTaskExecutor locks(JdbcTemplate database) {
+        return new DefaultLockingTaskExecutor(
                 new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
                         .withJdbcTemplate(database)
                         .usingDbTime()
                         .build()));
-        new SpringApplicationBuilder(JobNode.class)
-                .initializers((GenericApplicationContext context) -> {
-                    context.registerBean(JobLog.class, () -> log);
-                    for (int i = 0; i < BEANS; i++) {
-                        String locked = LOCKED + i;
-                        context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
-                        context.registerBean(locked, LockedJobs.class, () -> new LockedJobs(locked, log, locks));
-                    }
-                })
-                .run(arguments);
-        Answers.serve(question -> ""); // the test has no questions
     }
 
     @EventListener
@@ -68,9 +83,11 @@ class JobNode {
         log.ran(event.id().name(), event.run());
     }
 
-    @EventListener(ContextClosedEvent.class)
-    void leaving() {
-        Answers.send("left=1");
+    private static final class Leaving implements ApplicationListener<ContextClosedEvent> {
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            Answers.send("left=1");
+        }
     }
 
     private static void work() {

@@ -29,6 +29,9 @@ public final class NodeProcess {
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Five applications that start at once share the processors of one machine. */
+    private static final Duration START = Duration.ofMinutes(3);
+
     private static final String END = "end";
     private static final Set<Process> LIVE = ConcurrentHashMap.newKeySet();
 
@@ -120,7 +123,7 @@ public final class NodeProcess {
 
     /** Waits until the node accepts commands. */
     public void awaitReady() throws InterruptedException {
-        answer("ready");
+        answer("ready", START);
     }
 
     /** Sends a command and waits for its answer. */
@@ -132,11 +135,11 @@ public final class NodeProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(this + " does not take the command " + command, e);
         }
-        return answer(command);
+        return answer(command, PATIENCE);
     }
 
-    private Map<String, Long> answer(String command) throws InterruptedException {
-        String answer = answers.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    private Map<String, Long> answer(String command, Duration patience) throws InterruptedException {
+        String answer = answers.poll(patience.toSeconds(), TimeUnit.SECONDS);
         if (answer == null || answer.equals(END) || answer.startsWith("error")) {
             throw new IllegalStateException(this + " answered '" + command + "' with " + answer + "; see its log");
         }
@@ -219,7 +222,7 @@ public final class NodeProcess {
 
     /** Waits until the process has ended after {@link #terminate}. */
     public void awaitExit() throws InterruptedException {
-        answer("SIGTERM");
+        answer("SIGTERM", PATIENCE);
         if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException(this + " has not left");
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes of the last release are replaced one by one under calls. Without a store, each state must move between builds. */
 class RollingUpdateIT {
 
-    private static final Path RELEASE = Path.of("../.releases", System.getProperty("faults.release", "f4f6c828"));
+    private static final Path RELEASE = ClassPaths.RELEASE;
     private static final int CALLS = 200;
 
     @Test

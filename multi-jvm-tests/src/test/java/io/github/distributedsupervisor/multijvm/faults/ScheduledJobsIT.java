@@ -29,8 +29,6 @@ class ScheduledJobsIT {
     private static final List<Path> CLOCKS = List.of(
             Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"),
             Path.of("/usr/lib/aarch64-linux-gnu/faketime/libfaketime.so.1"));
-    private static final String TABLE = "create table shedlock(name varchar(64) primary key, lock_until timestamp(3),"
-            + " locked_at timestamp(3), locked_by varchar(255))";
     private static final int NODES = 3;
 
     private final Random random = new Random(Scenario.SEED);
@@ -49,7 +47,7 @@ class ScheduledJobsIT {
         database = "jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:jobs";
         try (Connection connection = DriverManager.getConnection(database, "sa", "");
                 Statement statement = connection.createStatement()) {
-            statement.execute(TABLE);
+            statement.execute(JobNode.LOCK_TABLE);
             for (int i = 0; i < NODES; i++) {
                 launch(i);
             }
@@ -105,7 +103,8 @@ class ScheduledJobsIT {
                 index,
                 clock(),
                 directory,
-                database,
+                "--spring.datasource.url=" + database,
+                "--spring.datasource.username=sa",
                 "--spring.task.scheduling.pool.size=20",
                 "--distributed-supervisor.cluster.port=6701",
                 "--distributed-supervisor.cluster.members=127.0.0.1:6701,127.0.0.1:6702,127.0.0.1:6703");

@@ -1,0 +1,41 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The class paths with which nodes are launched. */
+final class ClassPaths {
+
+    /** The jars that {@code .ci/release} builds. */
+    static final Path RELEASE = Path.of("../.releases", System.getProperty("faults.release", "f4f6c828"));
+
+    private ClassPaths() {}
+
+    static String ofTheBuild() {
+        return join(entries());
+    }
+
+    static String withHazelcast(Path jar) {
+        return join(entries().map(each -> each.matches(".*/hazelcast-[0-9.]+\\.jar") ? jar.toString() : each));
+    }
+
+    /** The core and the starter of a release, and the libraries of that core. */
+    static String withRelease(Path jars) {
+        return join(Stream.concat(
+                Stream.of(jars.toAbsolutePath() + File.separator + "*"),
+                entries().filter(each -> !each.matches(".*distributed-supervisor-(core|spring-boot-starter).*"))));
+    }
+
+    /** Directories come last, because the JVM archives no classes that follow a directory. */
+    private static Stream<String> entries() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .sorted(Comparator.comparing(each -> new File(each).isDirectory()));
+    }
+
+    private static String join(Stream<String> entries) {
+        return entries.collect(Collectors.joining(File.pathSeparator));
+    }
+}

@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.test.WitnessLog;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+
+/**
+ * An application of Spring Boot with a database and {@link CounterChild}ren. It has the commands of a {@link FaultNode},
+ * and some more. Its properties and its {@link NodeOptions} are system properties.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableAutoConfiguration
+class DatabaseNode {
+
+    /** The system property that adds the jobs of a {@link JobNode}. */
+    static final String WITH_JOBS = "witness.jobs";
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseNode.class);
+
+    public static void main(String[] arguments) {
+        try {
+            serve(NodeOptions.ofThisProcess());
+        } catch (IOException | RuntimeException e) {
+            LOG.error("the node dies", e);
+        } finally {
+            Runtime.getRuntime().halt(3);
+        }
+    }
+
+    private static void serve(NodeOptions options) throws IOException {
+        String id = options.node() + "-" + ProcessHandle.current().pid();
+        FaultPoints points = new FaultPoints(options.directory());
+        WitnessFile file = new WitnessFile(options.directory().resolve(id + WitnessLog.SUFFIX));
+        NodeServices services = new NodeServices(options, file, points, new LateWrites());
+        SpringApplicationBuilder application = new SpringApplicationBuilder(DatabaseNode.class)
+                .initializers((GenericApplicationContext context) ->
+                        context.registerBean(NodeServices.class, () -> services));
+        if (Boolean.getBoolean(WITH_JOBS)) {
+            JobLog log = new JobLog(options.directory().resolve(options.node()).toString());
+            application
+                    .sources(JobNode.class)
+                    .initializers((GenericApplicationContext context) -> JobNode.register(context, log));
+        }
+        ConfigurableApplicationContext context = application.run();
+        DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+        HazelcastInstance hazelcast = context.getBean(HazelcastInstance.class);
+        NodeCommands common = new NodeCommands(hazelcast, supervisor, points, options.directory(), id);
+        DatabaseCommands commands =
+                new DatabaseCommands(common, hazelcast, supervisor, context.getBean(HikariDataSource.class));
+        context.addApplicationListener(new Leaving(commands));
+        Answers.serve(commands::answer);
+    }
+
+    private record Leaving(DatabaseCommands commands) implements ApplicationListener<ContextClosedEvent> {
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            Answers.send("left=1 " + commands.answer("unload"));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import java.io.IOException;
+
+/** An empty database in the PostgreSQL that {@code .ci/postgresql --namespace} runs in a network namespace. */
+final class FaultDatabase implements AutoCloseable {
+
+    private static final String NAMESPACE = System.getProperty("postgresql.namespace", "");
+    private static final String NAME = "shop";
+
+    private FaultDatabase() {}
+
+    /** Creates the database, and connects it to the network. Without PostgreSQL, the test is skipped. */
+    static FaultDatabase in(FaultNetwork network) throws IOException, InterruptedException {
+        if (NAMESPACE.isEmpty()) {
+            FaultNetwork.missing("no PostgreSQL: run Maven through .ci/postgresql --namespace");
+        }
+        network.connectDatabase(NAMESPACE);
+        execute("postgres", "create database " + NAME);
+        return new FaultDatabase();
+    }
+
+    /** How the nodes reach it. */
+    String url() {
+        return "jdbc:postgresql://" + FaultNetwork.DATABASE_ADDRESS + "/" + NAME + "?user=postgres";
+    }
+
+    void execute(String sql) throws IOException, InterruptedException {
+        execute(NAME, sql);
+    }
+
+    private static void execute(String database, String sql) throws IOException, InterruptedException {
+        FaultNetwork.run(
+                "ip netns exec " + NAMESPACE + " psql -X -v ON_ERROR_STOP=1 -h 127.0.0.1 -p 5432 -U postgres "
+                        + database,
+                sql);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            execute("postgres", "drop database " + NAME + " with (force)");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
