@@ -33,6 +33,8 @@ const ROLES = {
   STANDBY: ['a standby', 'warn', 'waits', 'This node is a standby'],
 };
 
+const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`;
+
 /** Who is active, and how long this node has waited and will wait. */
 export function roleText({ kind, address, activeNodes, remainingMillis, databaseProblem }, since) {
   return [
@@ -51,7 +53,7 @@ export function verdict({ role, lease, unreachable, statuses, children: { total,
   const late = total - running - of('PASSIVE') - of('QUARANTINED') - of('UNREADABLE') - of('STOPPING');
   const silent = unreachable.length ? ` ${unreachable.join(', ')} did not answer: what runs there is missing on this page.` : '';
   if (role && role.kind !== 'ACTIVE') {
-    return [...ROLES[role.kind].slice(1), role.reason];
+    return [...ROLES[role.kind].slice(1), sentence(role.reason)];
   }
   if (!lease.held) {
     return ['bad', 'ill', 'This node runs no children', `${lease.needed} nodes must reach each other for that, and fewer do.${silent}`];
@@ -64,7 +66,7 @@ export function verdict({ role, lease, unreachable, statuses, children: { total,
     return ['warn', 'waits', `${unreachable.join(', ')} did not answer`, 'What runs there is missing on this page.'];
   }
   if (role?.databaseProblem) {
-    return ['warn', 'waits', 'This node does not reach the database', role.reason];
+    return ['warn', 'waits', 'This node does not reach the database', sentence(role.reason)];
   }
   if (late > 0) {
     return ['warn', 'busy', are(late, 'not running yet'), `${running.toLocaleString('en')} of ${total.toLocaleString('en')} run ${where}.`];
