@@ -115,7 +115,7 @@ spec:
   ingress:
     - ports:
         - port: http
-    - from: # Hazelcast does not ask for a password, so only pods of the application may connect to it
+    - from: # without TLS anybody could join, so only pods of the application may connect
         - podSelector:
             matchLabels:
               app: rooms
