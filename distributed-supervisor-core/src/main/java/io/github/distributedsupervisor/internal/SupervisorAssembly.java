@@ -106,7 +106,7 @@ public final class SupervisorAssembly {
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
         AtomicReference<DefaultSupervisor> supervisor = new AtomicReference<>();
         AtomicBoolean closed = new AtomicBoolean();
-        Transport transport = new HazelcastTransport(hazelcast, name, codec, limits);
+        HazelcastTransport transport = new HazelcastTransport(hazelcast, name, codec, limits);
         NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
         ChildWatch watch = watchOn(hazelcast);
         ClusterTime time = new ClusterTime(watch.clock());
@@ -151,6 +151,7 @@ public final class SupervisorAssembly {
                         guard,
                         types.known()),
                 time);
+        transport.sendsBatchesTo(directory::readsBatches, threads.scheduler());
         if (recorder != null) {
             recorder.recordsNodesWhere(node -> {
                 Set<String> others = directory.view().readyNodes();

@@ -20,6 +20,7 @@ final class WaitsAndQueues {
             "EventDispatcher", // listeners, on close: 1 s
             "GridRestore", // one partition: Hazelcast's minute; a write: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
+            "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
             "Messenger", // an answer: the timeout of the call
             // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,
@@ -48,10 +49,12 @@ final class WaitsAndQueues {
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
             "HostedChild", // a few changes of its record, with the state while that is written
+            "Inbox", // one reply for each open message of a node, until that was silent for two minutes
             "LeaseRelay", // one request for each node
             "ListenerQueue", // 32 MB and one event; more are dropped and counted
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
+            "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "StoreClient", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start
             // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;

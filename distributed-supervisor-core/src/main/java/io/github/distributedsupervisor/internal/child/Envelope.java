@@ -27,6 +27,11 @@ public record Envelope(
         long sequence,
         Map<String, String> headers) {
 
+    /** The same message with another form of its content. */
+    public Envelope with(Payload other) {
+        return new Envelope(name, kind, other, remainingMillis, callers, sender, session, sequence, headers);
+    }
+
     /** The estimated number of bytes that this uses in memory. */
     long size() {
         return sizeOf(payload, headers);

@@ -130,7 +130,8 @@ final class KnownNodes {
                 types,
                 state == NodeState.ABSENT ? 0 : time.epochMillis(),
                 Announcement.FORMAT,
-                guard.standing());
+                guard.standing(),
+                true);
     }
 
     SupervisorNode describeSelf() {

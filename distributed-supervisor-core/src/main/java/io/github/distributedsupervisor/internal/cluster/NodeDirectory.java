@@ -140,6 +140,12 @@ public class NodeDirectory {
         return known.allReadNewestFormat();
     }
 
+    /** Whether a node has announced that it knows the operation for several messages. */
+    public boolean readsBatches(String node) {
+        Announcement announcement = known.of(node);
+        return announcement != null && announcement.readsBatches();
+    }
+
     public PartitionTable partitions() {
         return partitions;
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
  * @param format the newest format of values that it reads; 0 for a node from before format 7
  * @param standing null unless a database decides which nodes run children
+ * @param readsBatches whether it knows the operation for several messages
  */
 public record Announcement(
         String node,
@@ -32,12 +33,13 @@ public record Announcement(
         @Nullable Set<String> types,
         long time,
         int format,
-        @Nullable Standing standing) {
+        @Nullable Standing standing,
+        boolean readsBatches) {
 
     /** The newest format of values that this version reads. */
     public static final int FORMAT = 7;
 
-    /** Of a node with this version. */
+    /** Without a standing and without batches. */
     public Announcement(
             String node,
             String name,
@@ -48,12 +50,23 @@ public record Announcement(
             Electorate electorate,
             @Nullable Set<String> types,
             long time) {
-        this(node, name, state, children, settings, version, electorate, types, time, FORMAT, null);
+        this(node, name, state, children, settings, version, electorate, types, time, FORMAT, null, false);
     }
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
         return new Announcement(
-                node, name, state, children, settings, version, Electorate.NONE, types, time, format, standing);
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                Electorate.NONE,
+                types,
+                time,
+                format,
+                standing,
+                readsBatches);
     }
 }

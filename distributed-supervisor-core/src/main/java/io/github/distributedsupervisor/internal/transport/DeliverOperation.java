@@ -6,44 +6,60 @@ import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.spi.MessageCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers a message to the node of a child. */
+/** Delivers one message to a node that does not know {@link BatchOperation}, or has not said so yet. */
 final class DeliverOperation extends SupervisorOperation {
 
-    private @Nullable Envelope envelope;
-    private byte[] payload = {};
-    private String unreadable = "";
+    private Message message = new Message(null, "");
+
+    /**
+     * A message as its receiver has read it.
+     *
+     * @param unreadable why there is no envelope
+     */
+    record Message(@Nullable Envelope envelope, String unreadable) {
+
+        static Message read(ObjectDataInput in) {
+            try {
+                return new Message(readEnvelope(in), "");
+            } catch (IOException | RuntimeException e) {
+                // from a newer version; if this were thrown, the caller might get no answer
+                return new Message(null, FailureText.summaryOf(e));
+            }
+        }
+
+        /** @param replyTo gets a reply whose payload is encoded */
+        void deliver(MessagingService service, String supervisor, Consumer<Reply> replyTo) {
+            Receiver receiver = service.receiver(supervisor);
+            if (envelope == null) {
+                replyTo.accept(new Reply.Invalid(
+                        "its node cannot read the message (" + unreadable + "); run the same version on all nodes"));
+            } else if (receiver == null) {
+                replyTo.accept(Reply.Refused.NOT_HERE);
+            } else {
+                String name = envelope.name();
+                receiver.deliver(envelope, reply -> replyTo.accept(service.encoded(supervisor, name, reply)));
+            }
+        }
+    }
 
     DeliverOperation() {}
 
-    DeliverOperation(String supervisor, Envelope envelope, MessageCodec codec, SizeLimits limits) {
+    /** @param envelope its payload must be encoded */
+    DeliverOperation(String supervisor, Envelope envelope) {
         super(supervisor);
-        this.envelope = envelope;
-        this.payload = limits.checkMessage(
-                "a message", envelope.name(), envelope.payload().bytes(codec));
+        this.message = new Message(envelope, "");
     }
 
     @Override
     void handOver(MessagingService service, String toSupervisor) {
-        if (envelope == null) {
-            respond(new WireReply(new Reply.Invalid(
-                    "its node cannot read the message (" + unreadable + "); run the same version on all nodes")));
-            return;
-        }
-        Receiver receiver = service.receiver(toSupervisor);
-        if (receiver == null) {
-            respond(new WireReply(Reply.Refused.NOT_HERE));
-        } else {
-            Envelope message = envelope;
-            receiver.deliver(message, reply -> respond(service.wire(toSupervisor, message.name(), reply)));
-        }
+        message.deliver(service, toSupervisor, reply -> respond(new WireReply(reply)));
     }
 
     @Override
@@ -54,10 +70,13 @@ final class DeliverOperation extends SupervisorOperation {
     @Override
     protected void writeInternal(ObjectDataOutput out) throws IOException {
         super.writeInternal(out);
-        Envelope e = Objects.requireNonNull(envelope);
+        writeEnvelope(Objects.requireNonNull(message.envelope()), out);
+    }
+
+    static void writeEnvelope(Envelope e, ObjectDataOutput out) throws IOException {
         out.writeString(e.name());
         out.writeByte(e.kind().ordinal());
-        out.writeByteArray(payload);
+        out.writeByteArray(e.payload().encodedBytes());
         out.writeLong(e.remainingMillis());
         NodeIds.write(e.sender(), out);
         out.writeLong(e.session());
@@ -72,12 +91,7 @@ final class DeliverOperation extends SupervisorOperation {
     @Override
     protected void readInternal(ObjectDataInput in) throws IOException {
         super.readInternal(in);
-        try {
-            envelope = readEnvelope(in);
-        } catch (IOException
-                | RuntimeException e) { // from a newer version; if this were thrown, the caller might get no answer
-            unreadable = FailureText.summaryOf(e);
-        }
+        message = Message.read(in);
     }
 
     private static Envelope readEnvelope(ObjectDataInput in) throws IOException {

@@ -14,29 +14,43 @@ import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.batching.Batch;
+import io.github.distributedsupervisor.internal.batching.NumberedReply;
+import io.github.distributedsupervisor.internal.batching.Outbox;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends messages and requests as Hazelcast operations. All messages for one child use the same partition id. Hazelcast
- * then runs them on the same thread of the receiving node, so they stay in order. The partition itself is not used.
+ * Sends messages and requests as Hazelcast operations. The messages for a node share operations through its {@link
+ * Outbox}. Operations that must stay in order use the same partition id, because Hazelcast then runs them on the same
+ * thread of the receiving node. The partition itself is not used.
  */
 public final class HazelcastTransport implements Transport {
 
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastTransport.class);
+
+    private static final long LAST_REPLIES_MILLIS = 1_000;
 
     private final NodeEngine nodeEngine;
     private final MessagingService service;
@@ -45,6 +59,10 @@ public final class HazelcastTransport implements Transport {
     private final SizeLimits limits;
     private final int partitionCount;
     private final Set<UUID> foreign = ConcurrentHashMap.newKeySet();
+    private final ConcurrentMap<String, Outbox> outboxes = new ConcurrentHashMap<>();
+    private volatile @Nullable Batching batching;
+
+    private record Batching(Predicate<String> readsBatches, ScheduledExecutorService timer) {}
 
     public HazelcastTransport(HazelcastInstance hazelcast, String supervisor, MessageCodec codec, SizeLimits limits) {
         this.nodeEngine = Util.getNodeEngine(hazelcast);
@@ -55,6 +73,14 @@ public final class HazelcastTransport implements Transport {
         this.partitionCount = nodeEngine.getPartitionService().getPartitionCount();
     }
 
+    /**
+     * Sends batches to the nodes that have announced that they read them. The first batch may overtake single messages;
+     * the mailbox then refuses what comes too early, and its channel sends that again.
+     */
+    public void sendsBatchesTo(Predicate<String> readsBatches, ScheduledExecutorService timer) {
+        batching = new Batching(readsBatches, timer);
+    }
+
     @Override
     public void attach(Receiver receiver) {
         service.attach(supervisor, receiver, codec, limits);
@@ -63,6 +89,14 @@ public final class HazelcastTransport implements Transport {
     @Override
     public void detach() {
         service.detach(supervisor);
+        long end = Time.SYSTEM.millis() + LAST_REPLIES_MILLIS;
+        try {
+            while (service.inboxes.haveRepliesToFetch() && nodeEngine.isRunning() && Time.SYSTEM.millis() < end) {
+                Thread.sleep(5);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
@@ -72,13 +106,82 @@ public final class HazelcastTransport implements Transport {
             replyTo.accept(Reply.Refused.NOT_HERE);
             return;
         }
-        DeliverOperation operation = new DeliverOperation(supervisor, envelope, codec, limits);
+        byte[] bytes = limits.checkMessage(
+                "a message", envelope.name(), envelope.payload().bytes(codec));
+        Envelope encoded = envelope.with(Payload.ofBytes(bytes));
+        Outbox outbox = outboxOf(node);
+        if (outbox != null) {
+            outbox.send(encoded, replyTo);
+            return;
+        }
+        DeliverOperation operation = new DeliverOperation(supervisor, encoded);
         operation.setPartitionId(Math.floorMod(envelope.name().hashCode(), partitionCount));
         InternalCompletableFuture<WireReply> future = invoke(operation, member.getAddress());
         // runs on Hazelcast's thread, because it only takes a lock; the default executor could create a thread for each
         // reply
         future.whenCompleteAsync(
                 (reply, failure) -> replyTo.accept(failure == null ? reply.reply() : replyFor(failure)), Runnable::run);
+    }
+
+    /** Null for a node that gets single messages. */
+    private @Nullable Outbox outboxOf(String node) {
+        Outbox known = outboxes.get(node);
+        Batching setup = batching;
+        if (known != null || setup == null || !setup.readsBatches().test(node)) {
+            return known;
+        }
+        outboxes.keySet().removeIf(other -> member(other) == null); // their open messages end by themselves
+        return outboxes.computeIfAbsent(
+                node,
+                each -> new Outbox(
+                        UUID.randomUUID().getLeastSignificantBits(), new LineTo(each, setup.timer()), Time.SYSTEM));
+    }
+
+    private final class LineTo implements Outbox.Line {
+
+        private final String node;
+        private final ScheduledExecutorService timer;
+
+        LineTo(String node, ScheduledExecutorService timer) {
+            this.timer = timer;
+            this.node = node;
+        }
+
+        @Override
+        public void send(Batch<Envelope> batch, Consumer<List<NumberedReply>> responded, Consumer<Reply> failed) {
+            InternalCompletableFuture<BatchOperation.Replies> future;
+            try {
+                Member member = member(node);
+                if (member == null) {
+                    failed.accept(Reply.Refused.NOT_HERE);
+                    return;
+                }
+                Operation operation = new BatchOperation(supervisor, batch);
+                future = invoke(
+                        operation.setPartitionId(Math.floorMod(batch.outbox(), partitionCount)), member.getAddress());
+            } catch (RuntimeException | OutOfMemoryError e) { // otherwise the outbox would never send again
+                failed.accept(replyFor(e));
+                return;
+            }
+            future.whenCompleteAsync(
+                    (replies, failure) -> {
+                        if (failure == null) {
+                            responded.accept(replies.all);
+                        } else {
+                            failed.accept(replyFor(failure));
+                        }
+                    },
+                    Runnable::run);
+        }
+
+        @Override
+        public void later(long millis, Runnable action) {
+            try {
+                timer.schedule(action, millis, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the supervisor is closed, and its channels have ended their messages", e);
+            }
+        }
     }
 
     private static Reply replyFor(Throwable failure) {

@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.DataSerializerHook;
 import com.hazelcast.nio.serialization.DataSerializableFactory;
 import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import java.util.ArrayList;
 import java.util.HashMap;
 
 /** Creates the objects that nodes send to each other. Hazelcast finds this class through {@code META-INF/services}. */
@@ -16,6 +17,8 @@ public final class MessagingSerializerHook implements DataSerializerHook {
     static final int MEMBERSHIP_CHECK = 104;
     static final int CHANGE_ENTRIES = 105;
     static final int BY_KEY = 106;
+    static final int BATCH = 107;
+    static final int REPLIES = 108;
 
     @Override
     public int getFactoryId() {
@@ -40,6 +43,8 @@ public final class MessagingSerializerHook implements DataSerializerHook {
             case MEMBERSHIP_CHECK -> new MembershipCheckOperation();
             case CHANGE_ENTRIES -> new ChangeEntriesOperation();
             case BY_KEY -> new ChangeEntriesOperation.ByKey(new HashMap<>());
+            case BATCH -> new BatchOperation();
+            case REPLIES -> new BatchOperation.Replies(new ArrayList<>());
             default ->
                 throw new IllegalArgumentException(
                         "unknown class id " + classId + ": another version of distributed-supervisor sent it");

@@ -3,22 +3,28 @@ package io.github.distributedsupervisor.internal.transport;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
+import io.github.distributedsupervisor.internal.batching.Inboxes;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Passes messages and requests to the supervisors on this Hazelcast member. There is one instance in each member. */
 final class MessagingService {
 
     static final String NAME = "io.github.distributedsupervisor";
+
+    /** They outlive a supervisor, so that its last replies can still be fetched. */
+    final Inboxes inboxes = new Inboxes(Time.SYSTEM, MessagingService::later);
 
     private final ConcurrentMap<String, Attached> supervisors = new ConcurrentHashMap<>();
 
@@ -27,6 +33,11 @@ final class MessagingService {
      */
     private record Attached(
             Receiver receiver, MessageCodec codec, SizeLimits limits, Set<CompletableFuture<NodeReply>> asked) {}
+
+    private static void later(long millis, Runnable action) {
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(action);
+    }
 
     void attach(String supervisor, Receiver receiver, MessageCodec codec, SizeLimits limits) {
         if (supervisors.putIfAbsent(supervisor, new Attached(receiver, codec, limits, ConcurrentHashMap.newKeySet()))
@@ -71,22 +82,21 @@ final class MessagingService {
     }
 
     /** Encodes a reply. When an answer cannot be encoded, the caller gets an error instead. */
-    WireReply wire(String supervisor, String child, Reply reply) {
+    Reply encoded(String supervisor, String child, Reply reply) {
         if (!(reply instanceof Reply.Answer answer)) {
-            return new WireReply(reply);
+            return reply;
         }
         Attached attached = supervisors.get(supervisor);
         if (attached == null) {
-            return new WireReply(new Reply.Lost("the supervisor was closed before it answered"));
+            return new Reply.Lost("the supervisor was closed before it answered");
         }
         try {
             byte[] bytes = answer.payload().bytes(attached.codec());
-            return new WireReply(
-                    new Reply.Answer(Payload.ofBytes(attached.limits().checkMessage("the answer", child, bytes))));
+            return new Reply.Answer(Payload.ofBytes(attached.limits().checkMessage("the answer", child, bytes)));
         } catch (MessageTooLargeException e) {
-            return new WireReply(Reply.TooLarge.of(e));
+            return Reply.TooLarge.of(e);
         } catch (RuntimeException e) {
-            return new WireReply(new Reply.Invalid("invalid answer: " + FailureText.messageOf(e)));
+            return new Reply.Invalid("invalid answer: " + FailureText.messageOf(e));
         }
     }
 }

@@ -130,6 +130,11 @@ final class WireFormat {
         out.writeInt(announcement.format());
         if (announcement.standing() != null) {
             writeStanding(announcement.standing(), out);
+        } else if (announcement.readsBatches()) {
+            out.writeString("");
+        }
+        if (announcement.readsBatches()) {
+            out.writeBoolean(true);
         }
     }
 
@@ -151,7 +156,7 @@ final class WireFormat {
         out.writeLong(standing.toleranceMillis());
     }
 
-    /** A later version that appends a field must write an empty id in place of a missing standing. */
+    /** When more fields follow, an empty id takes the place of a missing standing. */
     private static @Nullable Standing readStanding(ObjectDataInput in) throws IOException {
         String id = Objects.requireNonNull(in.readString());
         return id.isEmpty()
@@ -196,6 +201,7 @@ final class WireFormat {
                 setOf(in.readStringArray()),
                 in.readLong(),
                 in.position() < end ? in.readInt() : 0,
-                in.position() < end ? readStanding(in) : null);
+                in.position() < end ? readStanding(in) : null,
+                in.position() < end && in.readBoolean());
     }
 }

@@ -2,12 +2,17 @@ package io.github.distributedsupervisor.internal.transport;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
+import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +54,7 @@ final class WireReply implements RegistrySerialization.Numbered {
             out.writeString(failed.stack());
             out.writeBoolean(failed.crashed());
             out.writeBoolean(failed.refused()); // nodes of the first release stop reading before this
-            WireFormat.writeNested(out, failed.thrown(), ThrownFormat::write);
+            WireFormat.writeNested(out, failed.thrown(), WireReply::writeThrown);
         } else if (r instanceof Reply.Invalid invalid) {
             out.writeByte(INVALID);
             out.writeString(invalid.message());
@@ -69,11 +74,15 @@ final class WireReply implements RegistrySerialization.Numbered {
 
     @Override
     public void readData(ObjectDataInput in) {
+        reply = read(in);
+    }
+
+    static Reply read(ObjectDataInput in) {
         try {
-            reply = readReply(in);
+            return readReply(in);
         } catch (IOException
                 | RuntimeException e) { // from a newer version; if this were thrown, the caller would get no answer
-            reply = new Reply.Lost("this node cannot read the answer (" + FailureText.summaryOf(e) + ")");
+            return new Reply.Lost("this node cannot read the answer (" + FailureText.summaryOf(e) + ")");
         }
     }
 
@@ -100,7 +109,48 @@ final class WireReply implements RegistrySerialization.Numbered {
             return new Reply.Failed(type, message, stack, crashed, false, null);
         }
         return new Reply.Failed(
-                type, message, stack, crashed, in.readBoolean(), WireFormat.readNested(in, ThrownFormat::read));
+                type, message, stack, crashed, in.readBoolean(), WireFormat.readNested(in, WireReply::readThrown));
+    }
+
+    private static void writeThrown(Thrown thrown, ObjectDataOutput out) throws IOException {
+        out.writeInt(thrown.layers().size());
+        for (Thrown.Layer layer : thrown.layers()) {
+            out.writeString(layer.type());
+            out.writeString(layer.problem());
+            out.writeInt(layer.values().size());
+            for (Map.Entry<String, byte[]> value : layer.values().entrySet()) {
+                out.writeString(value.getKey());
+                out.writeByteArray(value.getValue());
+            }
+        }
+        out.writeString(thrown.message());
+        out.writeString(thrown.innerMessage());
+        WireFormat.writeNested(out, thrown.cause(), WireReply::writeThrown);
+    }
+
+    private static Thrown readThrown(ObjectDataInput in) throws IOException {
+        return readThrown(in, 1);
+    }
+
+    private static Thrown readThrown(ObjectDataInput in, int depth) throws IOException {
+        if (depth > Thrown.DEEPEST) {
+            throw new IOException("an exception has too many causes");
+        }
+        List<Thrown.Layer> layers = new ArrayList<>();
+        for (int count = in.readInt(); count > 0; count--) {
+            String type = Objects.requireNonNull(in.readString());
+            String problem = Objects.requireNonNull(in.readString());
+            Map<String, byte[]> values = new HashMap<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                values.put(Objects.requireNonNull(in.readString()), Objects.requireNonNull(in.readByteArray()));
+            }
+            layers.add(new Thrown.Layer(type, values, problem));
+        }
+        return new Thrown(
+                layers,
+                in.readString(),
+                in.readString(),
+                WireFormat.readNested(in, cause -> readThrown(cause, depth + 1)));
     }
 
     private static String text(ObjectDataInput in) throws IOException {

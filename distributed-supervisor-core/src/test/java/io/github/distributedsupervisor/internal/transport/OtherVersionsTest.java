@@ -127,6 +127,30 @@ class OtherVersionsTest {
         assertThat(reply.reply()).isInstanceOf(Reply.Invalid.class);
     }
 
+    /** An earlier version ignores what follows the fields that it knows, and sends nothing of that. */
+    @Test
+    void onlyANodeThatSaysSoReadsBatches() {
+        for (boolean reads : new boolean[] {false, true}) {
+            Announcement announcement = new Announcement(
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    null,
+                    reads);
+            WireNodeReply reply = received(
+                    MessagingSerializerHook.NODE_REPLY,
+                    new WireNodeReply(NodeReply.announced(announcement))::writeData);
+            assertThat(reply.reply().announcement()).isEqualTo(announcement);
+        }
+    }
+
     private interface Content {
         void write(BufferObjectDataOutput out) throws IOException;
     }
@@ -223,8 +247,19 @@ class OtherVersionsTest {
 
     @Test
     void ignoresAdditionalFieldsOfNewerNodes() {
-        Announcement announcement =
-                new Announcement("id", "name", NodeState.READY, 3, "settings", 7, new Electorate(2, Map.of()), null, 0);
+        Announcement announcement = new Announcement(
+                "id",
+                "name",
+                NodeState.READY,
+                3,
+                "settings",
+                7,
+                new Electorate(2, Map.of()),
+                null,
+                0,
+                Announcement.FORMAT,
+                null,
+                true);
         WireNodeReply reply = received(MessagingSerializerHook.NODE_REPLY, out -> {
             out.writeByte(NodeReply.Status.OK.ordinal());
             out.writeLong(5);

@@ -1,0 +1,6 @@
+package io.github.distributedsupervisor.internal.batching;
+
+import io.github.distributedsupervisor.internal.child.Reply;
+
+/** The reply to the message of an {@link Outbox} with this number. */
+public record NumberedReply(long message, Reply reply) {}
