@@ -55,7 +55,7 @@ final class WaitsAndQueues {
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
-            "StoreClient", // the newest record of each name
+            "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start
             // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;
             // operators: 256 of 7 KB, a read of the history 1.5 MB; placement: one for each waiting thread;

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.StoreCalls;
+import io.github.distributedsupervisor.internal.store.StoreCalls;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import java.time.Duration;
 import java.util.LinkedHashSet;

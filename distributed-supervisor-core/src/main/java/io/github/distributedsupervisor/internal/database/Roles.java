@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.database;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.records.StoreCalls;
+import io.github.distributedsupervisor.internal.store.StoreCalls;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeRole;

@@ -1,18 +1,18 @@
 package io.github.distributedsupervisor.internal.records;
 
+import io.github.distributedsupervisor.internal.group.BatchStore;
+import io.github.distributedsupervisor.internal.records.UnsavedRecords.Attempt;
+import io.github.distributedsupervisor.internal.records.UnsavedRecords.Taken;
+import io.github.distributedsupervisor.internal.records.UnsavedRecords.Waiter;
+import io.github.distributedsupervisor.internal.store.StoreCalls;
+import io.github.distributedsupervisor.internal.store.StoreProbe;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -29,15 +29,12 @@ import org.slf4j.LoggerFactory;
  * but only for a short time. While the store does not answer, changes do not wait for it. A small request is then
  * repeated until the store answers again. After that, all waiting records are saved.
  *
- * <p>If the store answers but refuses a record, only this record is tried again later. The others are not affected.
+ * <p>If the store answers but refuses a record, only this record is tried again later. The others are not affected:
+ * when a call for several records fails, each is saved alone.
  */
 final class StoreClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
-    // fewer than the connections of a typical pool, because the application uses them too
-    private static final int AT_ONCE = 8;
-    /** Saving an outline makes several copies of a large state, and nobody is in a hurry for it. */
-    private static final int OUTLINES_AT_ONCE = 2;
 
     /**
      * After this time a change continues without the store, and a small request checks whether the store answers at
@@ -45,85 +42,17 @@ final class StoreClient {
      */
     private static final long PATIENCE_MILLIS = 1_500;
 
-    /** If a small request has no answer after this time, the store counts as unavailable. */
-    private static final long ANSWER_MILLIS = 2_000;
-
     private static final long SAVE_MILLIS = 10_000;
-    private static final long ASK_AGAIN_MILLIS = 500;
     private static final long FIRST_RETRY_MILLIS = 250;
     private static final int MOST_DOUBLINGS = 4;
-    private static final int ENOUGH_REFUSALS = 3;
     private static final long BEHIND_MILLIS = 3_000;
-    /** Longer than the longest time between two checks of a store that does not answer. */
-    private static final long RECENTLY_MILLIS = 150_000;
-    /** A name that no child has. Loading it is the small request that checks whether the store answers. */
-    private static final List<String> NO_CHILD = List.of("distributed-supervisor-nobody");
 
     private final String node;
     private final Time time;
     private final StoreCalls calls;
+    private final StoreProbe probe;
+    private final UnsavedRecords unsaved;
     private final Function<String, @Nullable ChildRecord> grid;
-    /** By name, oldest first. */
-    private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
-
-    private final Deque<Unsaved> ready = new ArrayDeque<>();
-    /** The ready records that are outlines, so that they do not hold up the others. */
-    private final Set<Unsaved> postponed = new LinkedHashSet<>();
-
-    private final Set<Attempt> attempts = new LinkedHashSet<>();
-    private final List<CompletableFuture<@Nullable Throwable>> questions = new ArrayList<>();
-    private boolean asksAgain;
-    /** Why the store does not answer; null while it answers. */
-    private @Nullable Throwable unavailable;
-
-    private long unavailableSinceMillis;
-    private long heardMillis;
-    /** When the last check ended. */
-    private long checkedMillis;
-    /** When the store last began to answer again. */
-    private long backMillis;
-
-    /** The newest record of a name that is not saved yet, and the callers that wait for it. */
-    private final class Unsaved {
-        final String name;
-        long sinceMillis = time.millis();
-        /** Null when the name must be deleted from the store. */
-        @Nullable
-        ChildRecord record;
-
-        List<Waiter> waiters = new ArrayList<>();
-        int refusals;
-        /** Why the store has refused the last attempt; null when it has not. */
-        @Nullable
-        String problem;
-
-        boolean waitsForRetry;
-
-        Unsaved(String name, @Nullable ChildRecord record) {
-            this.name = name;
-            this.record = record;
-        }
-    }
-
-    /** A record that is being saved. */
-    private static final class Attempt {
-        final Unsaved unsaved;
-        final @Nullable ChildRecord record;
-        final List<Waiter> waiters;
-
-        Attempt(Unsaved unsaved) {
-            this.unsaved = unsaved;
-            this.record = unsaved.record;
-            this.waiters = unsaved.waiters;
-            unsaved.waiters = new ArrayList<>();
-        }
-    }
-
-    /**
-     * @param insists whether the future fails when the store does not save the record now; otherwise it completes with
-     *     false
-     */
-    private record Waiter(String name, CompletableFuture<Boolean> saved, boolean insists) {}
 
     /**
      * @param grid reads the whole record of a name when an outline is to be saved; blocks
@@ -141,15 +70,24 @@ final class StoreClient {
         this.grid = grid;
         this.node = node;
         this.time = time;
-        this.heardMillis = time.millis();
-        this.checkedMillis = heardMillis;
-        this.backMillis = heardMillis - RECENTLY_MILLIS;
         this.calls = new StoreCalls(store, threads, scheduler);
+        this.unsaved = new UnsavedRecords(time, store instanceof BatchStore batches && batches.savesTogether());
+        this.probe = new StoreProbe(node, calls, time, new StoreProbe.Listener() {
+            @Override
+            public void failed(Throwable failure) {
+                answer(unsaved.cancelAttempts(), failure); // they are saved again when the store answers
+            }
+
+            @Override
+            public void checked() {
+                saveReady();
+            }
+        });
     }
 
     /** Creates a reader for the same store. */
     StoreReader reader() {
-        return new StoreReader(node, calls, this::ask);
+        return new StoreReader(node, calls, probe::ask);
     }
 
     // ---- save records
@@ -172,7 +110,7 @@ final class StoreClient {
     CompletableFuture<Boolean> saveNow(ChildRecord record) {
         CompletableFuture<Boolean> saved = add(record, true);
         if (isUnavailable()) { // perhaps it answers again
-            ask().whenCompleteAsync((noAnswer, never) -> refuse(record, saved, noAnswer), Runnable::run);
+            probe.ask().whenCompleteAsync((noAnswer, never) -> refuse(record, saved, noAnswer), Runnable::run);
         }
         calls.unlessDone(saved, SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
         return saved;
@@ -187,23 +125,9 @@ final class StoreClient {
     private CompletableFuture<Boolean> add(ChildRecord record, boolean insists) {
         CompletableFuture<Boolean> saved = new CompletableFuture<>();
         boolean waits;
-        synchronized (this) {
-            Unsaved entry = unsaved.get(record.name());
-            if (entry == null) {
-                entry = new Unsaved(record.name(), record);
-                unsaved.put(record.name(), entry);
-                ready.add(entry);
-            } else if (replaces(record, entry.record)) {
-                entry.record = record;
-            }
-            if (entry.waitsForRetry || postponed.remove(entry)) {
-                entry.waitsForRetry = false;
-                ready.add(entry);
-            }
-            waits = insists || unavailable == null;
-            if (waits) {
-                entry.waiters.add(new Waiter(record.name(), saved, insists));
-            }
+        synchronized (unsaved) { // so that an outage which begins now finds the waiter
+            waits = insists || !isUnavailable();
+            unsaved.add(record, waits ? new Waiter(record.name(), saved, insists) : null);
         }
         if (!waits) {
             saved.complete(false);
@@ -212,69 +136,58 @@ final class StoreClient {
         return saved;
     }
 
-    private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
-        return waiting == null || (record.isOutline() ? isNewer(record, waiting) : !isNewer(waiting, record));
-    }
-
-    private static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
-        return one != null
-                && (one.incarnation() > other.incarnation()
-                        || (one.incarnation() == other.incarnation() && one.revision() > other.revision()));
-    }
-
     /**
      * Deletes a tombstone from the store. Does nothing if a record of this name is waiting to be saved, because that
      * one is newer.
      */
     void forget(String name) {
-        synchronized (this) {
-            if (unsaved.containsKey(name)) {
-                return;
-            }
-            Unsaved entry = new Unsaved(name, null);
-            unsaved.put(name, entry);
-            ready.add(entry);
+        if (unsaved.addDeletion(name)) {
+            saveReady();
         }
-        saveReady();
     }
 
     /** Gives up all records that are not saved yet. */
     void dropAll() {
-        List<Waiter> waiters = new ArrayList<>();
-        synchronized (this) {
-            attempts.forEach(attempt -> waiters.addAll(attempt.waiters));
-            for (Unsaved entry : unsaved.values()) {
-                waiters.addAll(entry.waiters);
-                entry.waitsForRetry = false;
-            }
-            attempts.clear();
-            unsaved.clear();
-            ready.clear();
-            postponed.clear();
+        answer(unsaved.dropAll(), new IllegalStateException("the database does not list this node as active"));
+    }
+
+    private @Nullable Attempt begin() {
+        synchronized (unsaved) { // so that an outage which begins now finds the attempt
+            return isUnavailable() ? null : unsaved.begin();
         }
-        answer(waiters, new IllegalStateException("the database does not list this node as active"));
     }
 
     private void saveReady() {
         for (Attempt attempt = begin(); attempt != null; attempt = begin()) {
             Attempt begun = attempt;
             Future<?> check = calls.later(PATIENCE_MILLIS, () -> {
-                if (isUnderWay(begun)) {
-                    ask();
+                if (unsaved.isUnderWay(begun)) {
+                    probe.ask();
                 }
             });
-            calls.<Boolean>call(SAVE_MILLIS, store -> write(store, begun), (written, failure) -> {
+            calls.<Boolean>call(SAVE_MILLIS, store -> write(store, begun.records), (written, failure) -> {
                 check.cancel(false);
                 ended(begun, Boolean.TRUE.equals(written), failure);
             });
         }
     }
 
+    private boolean write(ChildStore store, List<Taken> records) {
+        if (records.size() == 1) {
+            return write(store, records.get(0));
+        }
+        return ((BatchStore) store)
+                .saveAll(records.stream()
+                        .map(taken ->
+                                describe(Objects.requireNonNull(taken.record).requireWhole()))
+                        .toList());
+    }
+
     /** Returns false for an outline whose record the grid has lost. */
-    private boolean write(ChildStore store, Attempt attempt) {
-        ChildRecord wanted = attempt.record;
+    private boolean write(ChildStore store, Taken taken) {
+        ChildRecord wanted = taken.record;
         if (wanted == null) {
-            store.forget(attempt.unsaved.name);
+            store.forget(taken.name);
             return true;
         }
         ChildRecord whole = wanted.isOutline() ? grid.apply(wanted.name()) : wanted;
@@ -282,45 +195,20 @@ final class StoreClient {
             return false;
         }
         store.save(describe(whole.requireWhole()));
-        return !isNewer(wanted, whole);
-    }
-
-    private synchronized @Nullable Attempt begin() {
-        Unsaved next = unavailable != null || attempts.size() >= AT_ONCE ? null : takeNext();
-        if (next == null) {
-            return null;
-        }
-        Attempt attempt = new Attempt(next);
-        attempts.add(attempt);
-        return attempt;
-    }
-
-    private @Nullable Unsaved takeNext() {
-        while (!ready.isEmpty() && isOutline(ready.element().record)) {
-            postponed.add(ready.remove());
-        }
-        if (postponed.isEmpty()
-                || attempts.stream().filter(each -> isOutline(each.record)).count() >= OUTLINES_AT_ONCE) {
-            return ready.poll();
-        }
-        Unsaved oldest = postponed.iterator().next();
-        postponed.remove(oldest);
-        return oldest;
-    }
-
-    private static boolean isOutline(@Nullable ChildRecord record) {
-        return record != null && record.isOutline();
-    }
-
-    private synchronized boolean isUnderWay(Attempt attempt) {
-        return attempts.contains(attempt);
+        return !UnsavedRecords.isNewer(wanted, whole);
     }
 
     private void ended(Attempt attempt, boolean written, @Nullable Throwable failure) {
-        if (failure == null) {
-            saved(attempt, written);
+        if (attempt.records.size() > 1 && !written) {
+            unsaved.separate(attempt);
+            saveReady();
+        } else if (failure == null) {
+            probe.heard();
+            unsaved.saved(attempt).forEach(waiter -> waiter.saved().complete(written));
+            saveReady();
         } else {
-            ask().whenCompleteAsync(
+            probe.ask()
+                    .whenCompleteAsync(
                             (noAnswer, never) -> {
                                 if (noAnswer == null) {
                                     refused(attempt, failure);
@@ -330,70 +218,22 @@ final class StoreClient {
         }
     }
 
-    private void saved(Attempt attempt, boolean written) {
-        synchronized (this) {
-            heardMillis = time.millis();
-            if (!attempts.remove(attempt)) {
-                return; // cancelled before, so it is saved a second time, which is harmless
-            }
-            Unsaved entry = attempt.unsaved;
-            entry.refusals = 0;
-            entry.problem = null;
-            unsaved.remove(entry.name);
-            if (entry.record == attempt.record) {
-                attempt.waiters.addAll(entry.waiters);
-            } else {
-                entry.sinceMillis = heardMillis;
-                unsaved.put(entry.name, entry); // at the end, because it is the newest now
-                ready.add(entry);
-            }
-        }
-        attempt.waiters.forEach(waiter -> waiter.saved().complete(written));
-        saveReady();
-    }
-
     /** The store answers, but refused this record. */
     private void refused(Attempt attempt, Throwable failure) {
-        Unsaved entry = attempt.unsaved;
-        String problem = failure(entry.name, failure).getMessage();
-        int refusals;
-        synchronized (this) {
-            if (!attempts.remove(attempt)) {
-                return;
-            }
-            refusals = entry.refusals++;
-            entry.problem = problem;
-            if (entry.record == attempt.record) {
-                attempt.waiters.addAll(entry.waiters);
-                entry.waiters = new ArrayList<>();
-                if (refusals >= ENOUGH_REFUSALS && canBeDropped(entry.record)) {
-                    unsaved.remove(entry.name); // the store has no record of a child that never started
-                } else {
-                    entry.waitsForRetry = true;
-                }
-            } else {
-                ready.add(entry);
-            }
+        Taken taken = attempt.records.get(0);
+        String problem = failure(taken.name, failure).getMessage();
+        UnsavedRecords.Refusal refusal = unsaved.refused(attempt, problem);
+        if (refusal == null) {
+            return;
         }
-        if (refusals == 0) {
+        if (refusal.earlier() == 0) {
             LOG.warn("{}; this is repeated until the record is saved", problem);
         }
-        answer(attempt.waiters, failure);
-        calls.later(FIRST_RETRY_MILLIS << Math.min(refusals, MOST_DOUBLINGS), () -> retry(entry));
-        saveReady();
-    }
-
-    private static boolean canBeDropped(@Nullable ChildRecord record) {
-        return record == null || record.failedToStart();
-    }
-
-    private void retry(Unsaved entry) {
-        synchronized (this) {
-            if (entry.waitsForRetry) {
-                entry.waitsForRetry = false;
-                ready.add(entry);
-            }
-        }
+        answer(refusal.waiters(), failure);
+        calls.later(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
+            unsaved.retry(taken);
+            saveReady();
+        });
         saveReady();
     }
 
@@ -416,156 +256,34 @@ final class StoreClient {
 
     // ---- check whether the store answers
 
-    /**
-     * Checks whether the store answers, by loading a name that no child has. Only one check runs at a time. Completes
-     * with the failure, or with null when the store answers. While the store hangs, most calls get the last failure at
-     * once, so that not each of them blocks a thread.
-     */
-    private CompletableFuture<@Nullable Throwable> ask() {
-        CompletableFuture<@Nullable Throwable> answer = new CompletableFuture<>();
-        synchronized (this) {
-            if (questions.isEmpty() && isTooEarly()) {
-                return CompletableFuture.completedFuture(unavailable);
-            }
-            questions.add(answer);
-            if (questions.size() > 1) {
-                return answer;
-            }
-        }
-        calls.call(ANSWER_MILLIS, store -> store.load(NO_CHILD), (found, failure) -> answered(failure));
-        return answer;
-    }
-
-    private void answered(@Nullable Throwable failure) {
-        List<Waiter> waiters = new ArrayList<>();
-        List<CompletableFuture<@Nullable Throwable>> asked;
-        boolean again = false;
-        synchronized (this) {
-            checkedMillis = time.millis();
-            asked = List.copyOf(questions);
-            questions.clear();
-            if (failure == null) {
-                setAvailable();
-            } else {
-                setUnavailable(failure, waiters);
-                again = !asksAgain;
-                asksAgain = true;
-            }
-        }
-        if (failure != null) {
-            answer(waiters, failure);
-        }
-        asked.forEach(each -> each.complete(failure));
-        if (again) {
-            calls.later(ASK_AGAIN_MILLIS, this::askAgain);
-        }
-        saveReady();
-    }
-
-    /**
-     * Returns the time until the next check. A call that hangs blocks its thread, so the time grows with the number of
-     * calls that have not returned.
-     */
-    static long askAgainMillis(int callsUnderWay) {
-        return ASK_AGAIN_MILLIS << callsUnderWay / AT_ONCE;
-    }
-
-    /** Whether the store did not answer and must not be asked again yet. */
-    private boolean isTooEarly() {
-        long since = time.millis() - checkedMillis;
-        return unavailable != null && since < askAgainMillis(calls.underWay()) - ASK_AGAIN_MILLIS;
-    }
-
-    private void askAgain() {
-        synchronized (this) {
-            if (isTooEarly()) {
-                calls.later(ASK_AGAIN_MILLIS, this::askAgain);
-                return;
-            }
-            asksAgain = false;
-        }
-        if (isUnavailable()) {
-            ask();
-        }
-    }
-
-    private void setAvailable() {
-        heardMillis = time.millis();
-        if (unavailable != null) {
-            LOG.info("the store answers again; {} records are saved now", unsaved.size());
-            unavailable = null;
-            backMillis = heardMillis;
-        }
-    }
-
-    /**
-     * Stops waiting for the records that are being saved, and saves them again when the store answers. Adds everyone
-     * who waits for a record to the given list.
-     */
-    private void setUnavailable(Throwable failure, List<Waiter> waiters) {
-        if (unavailable == null) {
-            unavailableSinceMillis = time.millis();
-            LOG.warn(
-                    "the store of node {} does not answer; children keep running, and changes are saved"
-                            + " when it answers again: {}",
-                    node,
-                    StoreCalls.explain(failure));
-        }
-        unavailable = failure;
-        for (Attempt attempt : attempts) {
-            waiters.addAll(attempt.waiters);
-            ready.add(attempt.unsaved);
-        }
-        attempts.clear();
-        for (Unsaved entry : unsaved.values()) {
-            waiters.addAll(entry.waiters);
-            entry.waiters = new ArrayList<>();
-        }
-    }
-
-    synchronized boolean isUnavailable() {
-        return unavailable != null;
+    boolean isUnavailable() {
+        return probe.isUnavailable();
     }
 
     /**
      * Whether the store does not answer, or did not answer recently. Nodes that left in this time may not have saved
      * all records.
      */
-    synchronized boolean wasUnavailableRecently() {
-        return unavailable != null || time.millis() - backMillis < RECENTLY_MILLIS;
+    boolean wasUnavailableRecently() {
+        return probe.wasUnavailableRecently();
     }
 
     /** Checks whether the store answers, if nothing was saved recently. Called every few seconds. */
     void checkIfSilent() {
-        boolean silent;
-        synchronized (this) {
-            silent = unavailable == null && time.millis() - heardMillis > PATIENCE_MILLIS;
-        }
-        if (silent) {
-            ask();
+        if (probe.isSilentFor(PATIENCE_MILLIS)) {
+            probe.ask();
         }
     }
 
-    synchronized NodeReport.Store report() {
+    NodeReport.Store report() {
         long now = time.millis();
-        long since = unsaved.isEmpty() ? now : unsaved.values().iterator().next().sinceMillis;
-        if (unavailable != null) {
-            since = unavailableSinceMillis;
-        }
-        boolean behind = unavailable != null || now - since > BEHIND_MILLIS;
+        StoreProbe.Outage outage = probe.outage();
+        long since = outage == null ? unsaved.oldestMillis(now) : outage.sinceMillis();
+        boolean behind = outage != null || now - since > BEHIND_MILLIS;
         return new NodeReport.Store(
                 unsaved.size(),
                 behind ? Instant.now().minusMillis(now - since) : null,
-                unavailable == null ? oldestRefusal() : StoreCalls.explain(unavailable));
-    }
-
-    private @Nullable String oldestRefusal() {
-        for (Unsaved entry : unsaved.values()) {
-            if (entry.problem != null) {
-                return entry.problem;
-            }
-        }
-        return null;
+                outage == null ? unsaved.oldestRefusal() : StoreCalls.explain(outage.cause()));
     }
 
     // ---- helpers

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.internal.group.FencedStore;
+import io.github.distributedsupervisor.internal.store.StoreCalls;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
 import java.util.HashMap;

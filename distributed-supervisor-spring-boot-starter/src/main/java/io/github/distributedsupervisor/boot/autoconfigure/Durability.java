@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.database.DurableWrites;
+import io.github.distributedsupervisor.boot.internal.database.SharedSaves;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,6 +18,9 @@ enum Durability implements DurableWrites {
 
     /** The commit is enough, or nothing more can be done. */
     COMMIT,
+
+    /** The commit is enough. */
+    MYSQL,
 
     /** Waits for the disk also with {@code synchronous_commit = off}. Only the transaction of the write is affected. */
     POSTGRESQL {
@@ -46,6 +50,15 @@ enum Durability implements DurableWrites {
 
     @Override
     public void afterCommit(Connection connection) throws SQLException {}
+
+    @Override
+    public SharedSaves.Dialect dialect() {
+        return switch (this) {
+            case POSTGRESQL -> SharedSaves.Dialect.POSTGRESQL;
+            case MYSQL -> SharedSaves.Dialect.MYSQL;
+            case COMMIT, H2_FILE -> SharedSaves.Dialect.NONE;
+        };
+    }
 
     /** Prepares a database, and warns about settings with which it can still lose commits. */
     static Durability prepare(DataSource dataSource, String table) {
@@ -102,7 +115,7 @@ enum Durability implements DurableWrites {
                 table.substring(dot + 1))) {
             warn("the engine of their table has no transactions", "Run ALTER TABLE " + table + " ENGINE=InnoDB");
         }
-        return COMMIT;
+        return MYSQL;
     }
 
     /** False when the condition cannot be checked, because other products use the names and drivers of these. */

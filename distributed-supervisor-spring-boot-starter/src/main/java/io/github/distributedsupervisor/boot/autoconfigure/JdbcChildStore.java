@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.boot.internal.database.Owner;
+import io.github.distributedsupervisor.boot.internal.database.SharedSaves;
+import io.github.distributedsupervisor.internal.group.BatchStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,8 +21,11 @@ import java.util.Set;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.ConnectionCallback;
 
-/** Stores each child in a row. Uses only SQL that every database understands, and what {@link Durability} adds. */
-final class JdbcChildStore implements ChildStore {
+/**
+ * Stores each child in a row. Uses only SQL that every database understands, and what {@link Durability} and {@link
+ * SharedSaves} add.
+ */
+final class JdbcChildStore implements BatchStore {
 
     private static final String OWNER = " WHERE cluster_name = ? AND supervisor_name = ?";
     /**
@@ -37,6 +42,7 @@ final class JdbcChildStore implements ChildStore {
     private final String table;
     private final String cluster;
     private final String supervisor;
+    private final SharedSaves shared;
 
     JdbcChildStore(
             StoreConnections connections, Durability durability, String table, String cluster, String supervisor) {
@@ -45,6 +51,7 @@ final class JdbcChildStore implements ChildStore {
         this.table = table;
         this.cluster = cluster;
         this.supervisor = supervisor;
+        this.shared = new SharedSaves(connections, durability, table, new Owner(cluster, supervisor));
     }
 
     @Override
@@ -139,6 +146,16 @@ final class JdbcChildStore implements ChildStore {
             set(insert, next, cluster, supervisor, child.name());
             insert.execute();
         }
+    }
+
+    @Override
+    public boolean savesTogether() {
+        return shared.isPossible();
+    }
+
+    @Override
+    public boolean saveAll(List<StoredChild> children) {
+        return shared.save(children);
     }
 
     @Override

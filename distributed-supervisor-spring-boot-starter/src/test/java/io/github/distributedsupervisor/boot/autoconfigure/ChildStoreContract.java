@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.Child;
@@ -13,11 +14,17 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.internal.group.BatchStore;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -141,6 +148,94 @@ abstract class ChildStoreContract {
             }
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    private static StoredChild named(String name, long incarnation, long revision) {
+        byte[] content = {(byte) incarnation, (byte) revision, 0, -1, '\'', '\\'};
+        return new StoredChild(name, "room", "RUNNING", false, incarnation, revision, content);
+    }
+
+    private BatchStore batchStore() {
+        BatchStore store = (BatchStore) storeOf(cluster, database);
+        assertThat(store.savesTogether()).isEqualTo(!url().startsWith("jdbc:h2:"));
+        assumeTrue(store.savesTogether());
+        return store;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void sharedSaveKeepsTheNewestOfEachRow(boolean autoCommit) {
+        database.setAutoCommit(autoCommit);
+        BatchStore store = batchStore();
+        List<StoredChild> offered = new ArrayList<>(List.of(named("néw 😀'\"{,}", 1, 1)));
+        List<StoredChild> expected = new ArrayList<>(offered);
+        for (int incarnation = 4; incarnation <= 6; incarnation++) {
+            for (int revision = 4; revision <= 6; revision++) {
+                StoredChild stored = named(incarnation + "/" + revision, 5, 5);
+                StoredChild other = named(stored.name(), incarnation, revision);
+                store.save(stored);
+                offered.add(other);
+                expected.add(incarnation * 10 + revision > 55 ? other : stored);
+            }
+        }
+
+        assertThat(store.saveAll(offered)).isTrue();
+
+        for (StoredChild child : expected) {
+            assertThat(store.load(List.of(child.name())).get(child.name())).isEqualTo(child.content());
+            assertThat(new JdbcTemplate(database)
+                            .queryForObject(
+                                    "SELECT incarnation * 10 + revision FROM supervised_child"
+                                            + " WHERE cluster_name = ? AND child_name = ?",
+                                    Long.class,
+                                    cluster,
+                                    child.name()))
+                    .isEqualTo(child.incarnation() * 10 + child.revision());
+        }
+    }
+
+    @Test
+    void sharedSavesOfTheSameRowsDoNotDeadlock() throws Exception {
+        BatchStore store = batchStore();
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (int round = 1; round <= 25; round++) {
+                List<Callable<Boolean>> saves = new ArrayList<>();
+                for (int saver = 0; saver < 4; saver++) {
+                    List<StoredChild> children = new ArrayList<>();
+                    for (int i = 0; i < 60; i++) {
+                        children.add(named("child-" + i, 1, round));
+                    }
+                    children.add(named("own-" + saver, 1, round));
+                    Collections.shuffle(children, new Random(round * 4L + saver));
+                    saves.add(() -> store.saveAll(children));
+                }
+                for (Future<Boolean> save : threads.invokeAll(saves)) {
+                    assertThat(save.get()).isTrue();
+                }
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void sharedSaveGivesUpOnARefusedOrLockedRow() throws SQLException {
+        BatchStore store = batchStore();
+        assertThat(store.saveAll(List.of(named("ann", 1, 1), named("x".repeat(300), 1, 1))))
+                .isFalse();
+
+        store.save(named("bob", 1, 1));
+        try (Connection other = database.getConnection();
+                PreparedStatement lock =
+                        other.prepareStatement("UPDATE supervised_child SET phase = 'x' WHERE cluster_name = ?")) {
+            other.setAutoCommit(false);
+            lock.setString(1, cluster);
+            lock.execute();
+            assertThat(store.saveAll(List.of(named("ann", 1, 2), named("bob", 1, 2))))
+                    .isFalse();
+            other.rollback();
         }
     }
 

@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.database.Connector;
 import io.github.distributedsupervisor.boot.internal.database.MemberTable;
 import io.github.distributedsupervisor.boot.internal.database.Tables;
+import io.github.distributedsupervisor.internal.group.BatchStore;
 import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.group.FencedStore.Version;
@@ -97,6 +98,25 @@ abstract class ClusterDatabaseContract {
             assertThat(group.replace(row(1, A), row(2))).isTrue();
             assertThat(group.replaceIfStill(row(2), row(3, A, B))).isTrue();
             assertThat(group.read()).isEqualTo(row(3, A, B));
+        });
+    }
+
+    @Test
+    void sharedSaveNeedsAListedNode() {
+        runner().run(context -> {
+            BatchStore store = (BatchStore) databaseOf(context).fencedFor(A);
+            GroupStore group = groupOf(context);
+            StoredChild bob = new StoredChild("bob", "room", "RUNNING", false, 1, 1, new byte[1]);
+            group.insert(row(1, A, B));
+            store.save(ann(1));
+            group.replace(row(1, A, B), row(2, B));
+
+            assertThat(store.saveAll(List.of(ann(2), bob))).isFalse();
+            assertThat(databaseOf(context).fencedFor(B).versions()).isEqualTo(Map.of("ann", new Version(1, 1, false)));
+
+            group.replace(row(2, B), row(3, A));
+            assertThat(store.saveAll(List.of(ann(2), bob))).isEqualTo(store.savesTogether());
+            assertThat(store.names()).hasSize(store.savesTogether() ? 2 : 1);
         });
     }
 

@@ -11,4 +11,7 @@ public interface DurableWrites {
 
     /** Returns when the committed changes are on the disk. */
     void afterCommit(Connection connection) throws SQLException;
+
+    /** How it saves several rows with one commit. */
+    SharedSaves.Dialect dialect();
 }

@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.boot.internal.database;
 
 import static io.github.distributedsupervisor.boot.internal.database.Statements.NO_CANCEL;
 
+import io.github.distributedsupervisor.internal.group.BatchStore;
 import io.github.distributedsupervisor.internal.group.FencedStore;
+import io.github.distributedsupervisor.internal.group.FencedStore.Version;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
@@ -16,13 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.ConnectionCallback;
 
 /**
  * Changes the rows of children only while the list has this node. Each statement checks that itself and commits by
  * itself, so a paused process holds no lock.
  */
-final class JdbcFencedStore implements FencedStore {
+final class JdbcFencedStore implements FencedStore, BatchStore {
 
     private static final int SECONDS = 10;
     private static final int SECONDS_FOR_ALL = 30;
@@ -39,6 +40,7 @@ final class JdbcFencedStore implements FencedStore {
     private final String fromList;
 
     private final List<Object> fence;
+    private final SharedSaves shared;
 
     JdbcFencedStore(
             ChildStore reads,
@@ -56,6 +58,8 @@ final class JdbcFencedStore implements FencedStore {
         this.fromList = " FROM " + tables.group() + " g WHERE g.cluster_name = ? AND g.supervisor_name = ?"
                 + " AND POSITION(? IN CONCAT(' ', g.nodes, ' ')) > 0";
         this.fence = List.of(owner.cluster(), owner.supervisor(), " " + node + " ");
+        this.shared =
+                new SharedSaves(connections, durability, table, owner, "EXISTS (SELECT 1" + fromList + ")", fence);
     }
 
     private enum Outcome {
@@ -77,7 +81,7 @@ final class JdbcFencedStore implements FencedStore {
     @Override
     public Map<String, Version> versions() {
         String sql = "SELECT child_name, incarnation, revision, removed FROM " + table + Owner.WHERE;
-        return withAutoCommit(
+        return connections.withAutoCommit(
                 SECONDS_FOR_ALL,
                 connection -> Statements.query(
                         connection, NO_CANCEL, sql, JdbcFencedStore::versionsIn, owner.cluster(), owner.supervisor()));
@@ -93,7 +97,7 @@ final class JdbcFencedStore implements FencedStore {
 
     @Override
     public void save(StoredChild child) {
-        Outcome outcome = withAutoCommit(SECONDS, connection -> {
+        Outcome outcome = connections.withAutoCommit(SECONDS, connection -> {
             Outcome first = saveOnce(connection, child);
             Outcome last = first == Outcome.INSERTED_BY_ANOTHER ? saveOnce(connection, child) : first;
             durability.afterCommit(connection);
@@ -144,27 +148,20 @@ final class JdbcFencedStore implements FencedStore {
     }
 
     @Override
+    public boolean savesTogether() {
+        return shared.isPossible();
+    }
+
+    @Override
+    public boolean saveAll(List<StoredChild> children) {
+        return shared.save(children);
+    }
+
+    @Override
     public void forget(String name) {
         String sql = "DELETE FROM " + table + CHILD + " AND removed = ? AND EXISTS (SELECT 1" + fromList + ")";
         Object[] values = all(List.of(owner.cluster(), owner.supervisor(), name, true), fence);
-        withAutoCommit(SECONDS, connection -> Statements.write(connection, NO_CANCEL, sql, values));
-    }
-
-    /** A pool that the application gives to the store may be configured without auto-commit. */
-    private <T> T withAutoCommit(int seconds, ConnectionCallback<T> action) {
-        return connections.use(seconds, connection -> {
-            if (connection.getAutoCommit()) {
-                return action.doInConnection(connection);
-            }
-            connection.setAutoCommit(true);
-            try {
-                return action.doInConnection(connection);
-            } finally {
-                if (!connection.isClosed()) {
-                    connection.setAutoCommit(false);
-                }
-            }
-        });
+        connections.withAutoCommit(SECONDS, connection -> Statements.write(connection, NO_CANCEL, sql, values));
     }
 
     private static Object[] all(List<?>... parts) {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.records;
+package io.github.distributedsupervisor.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

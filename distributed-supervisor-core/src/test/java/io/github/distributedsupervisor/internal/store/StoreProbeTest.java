@@ -1,10 +1,10 @@
-package io.github.distributedsupervisor.internal.records;
+package io.github.distributedsupervisor.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class StoreClientTest {
+class StoreProbeTest {
 
     private static final int THREADS = 64;
     private static final long ANSWER_MILLIS = 2_000;
@@ -13,9 +13,9 @@ class StoreClientTest {
     void threadsLast15MinutesWhenCallsHang() {
         long millis = 0;
         for (int hanging = 0; hanging < THREADS; hanging++) {
-            millis += ANSWER_MILLIS + StoreClient.askAgainMillis(hanging);
+            millis += ANSWER_MILLIS + StoreProbe.askAgainMillis(hanging);
         }
         assertThat(millis).isGreaterThan(15 * 60_000); // a dead connection can look alive for this long
-        assertThat(StoreClient.askAgainMillis(0)).isEqualTo(500);
+        assertThat(StoreProbe.askAgainMillis(0)).isEqualTo(500);
     }
 }

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.records;
+package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ public final class StoreCalls {
      * @param threads run the calls; when all of them are busy, further calls fail at once
      * @param scheduler ends the wait for calls that hang, and interrupts them
      */
-    StoreCalls(ChildStore store, Executor threads, ScheduledExecutorService scheduler) {
+    public StoreCalls(ChildStore store, Executor threads, ScheduledExecutorService scheduler) {
         this.store = store;
         this.threads = threads;
         this.scheduler = scheduler;
@@ -53,7 +53,7 @@ public final class StoreCalls {
     /**
      * @param then receives the result or the failure, exactly once, on any thread
      */
-    <T> void call(
+    public <T> void call(
             long limitMillis,
             Function<ChildStore, @Nullable T> action,
             BiConsumer<@Nullable T, @Nullable Throwable> then) {
@@ -91,13 +91,13 @@ public final class StoreCalls {
     }
 
     /** Runs an action if a future is not complete after some time. Does nothing when the supervisor is closed. */
-    void unlessDone(CompletableFuture<?> future, long millis, Runnable action) {
+    public void unlessDone(CompletableFuture<?> future, long millis, Runnable action) {
         Future<?> limit = later(millis, action);
         future.whenCompleteAsync((value, failure) -> limit.cancel(false), Runnable::run);
     }
 
     /** The action keeps its record in memory until it has run or is cancelled. */
-    Future<?> later(long millis, Runnable action) {
+    public Future<?> later(long millis, Runnable action) {
         try {
             return scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {

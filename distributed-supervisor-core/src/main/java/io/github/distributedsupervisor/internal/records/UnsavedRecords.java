@@ -1,0 +1,310 @@
+package io.github.distributedsupervisor.internal.records;
+
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that the store does not have yet, only the newest one of each name, and those who wait for them. Decides
+ * what is saved next, and what shares a call. Any thread; completes no future and calls no store.
+ */
+final class UnsavedRecords {
+
+    // fewer than the connections of a typical pool, because the application uses them too
+    private static final int AT_ONCE = 8;
+    /** Saving an outline makes several copies of a large state, and nobody is in a hurry for it. */
+    private static final int OUTLINES_AT_ONCE = 2;
+
+    private static final int MOST_TOGETHER = 100;
+    /** A larger record is saved alone, so that a shared call stays short. */
+    private static final int SMALL_BYTES = 8 * 1024;
+
+    private static final int ENOUGH_REFUSALS = 3;
+
+    private final Time time;
+    private final boolean together;
+    /** By name, oldest first. */
+    private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
+
+    private final Deque<Unsaved> ready = new ArrayDeque<>();
+    /** The ready records that are outlines, so that they do not hold up the others. */
+    private final Set<Unsaved> postponed = new LinkedHashSet<>();
+
+    private final Set<Attempt> attempts = new LinkedHashSet<>();
+
+    /** The newest record of a name that is not saved yet, and the callers that wait for it. */
+    private final class Unsaved {
+        final String name;
+        long sinceMillis = time.millis();
+        /** Null when the name must be deleted from the store. */
+        @Nullable
+        ChildRecord record;
+
+        List<Waiter> waiters = new ArrayList<>();
+        int refusals;
+        /** Why the store has refused the last attempt; null when it has not. */
+        @Nullable
+        String problem;
+
+        boolean waitsForRetry;
+        /** Whether a call with it has failed, so that it must not take others with it. */
+        boolean alone;
+
+        Unsaved(String name, @Nullable ChildRecord record) {
+            this.name = name;
+            this.record = record;
+        }
+    }
+
+    /** One call of the store, for one record or for several whole and small ones. */
+    static final class Attempt {
+        final List<Taken> records = new ArrayList<>(1);
+    }
+
+    /** A record that is being saved. */
+    static final class Taken {
+        final String name;
+        /** Null when the name must be deleted from the store. */
+        final @Nullable ChildRecord record;
+
+        private final Unsaved unsaved;
+        private final List<Waiter> waiters;
+
+        private Taken(Unsaved unsaved) {
+            this.name = unsaved.name;
+            this.unsaved = unsaved;
+            this.record = unsaved.record;
+            this.waiters = unsaved.waiters;
+            unsaved.waiters = new ArrayList<>();
+        }
+
+        /** Whether no other record of this name has arrived since. */
+        @SuppressWarnings("ReferenceEquality")
+        private boolean isNewest() {
+            return unsaved.record == record;
+        }
+    }
+
+    /**
+     * @param insists whether the future fails when the store does not save the record now; otherwise it completes with
+     *     false
+     */
+    record Waiter(String name, CompletableFuture<Boolean> saved, boolean insists) {}
+
+    /** @param earlier how often the store has refused this name before */
+    record Refusal(int earlier, List<Waiter> waiters) {}
+
+    /** @param together whether the store can save several records in one call */
+    UnsavedRecords(Time time, boolean together) {
+        this.time = time;
+        this.together = together;
+    }
+
+    /** An older record never replaces a newer one. */
+    synchronized void add(ChildRecord record, @Nullable Waiter waiter) {
+        Unsaved entry = unsaved.get(record.name());
+        if (entry == null) {
+            entry = new Unsaved(record.name(), record);
+            unsaved.put(record.name(), entry);
+            ready.add(entry);
+        } else if (replaces(record, entry.record)) {
+            entry.record = record;
+        }
+        if (entry.waitsForRetry || postponed.remove(entry)) {
+            entry.waitsForRetry = false;
+            ready.add(entry);
+        }
+        if (waiter != null) {
+            entry.waiters.add(waiter);
+        }
+    }
+
+    private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
+        return waiting == null || (record.isOutline() ? isNewer(record, waiting) : !isNewer(waiting, record));
+    }
+
+    static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
+        return one != null
+                && (one.incarnation() > other.incarnation()
+                        || (one.incarnation() == other.incarnation() && one.revision() > other.revision()));
+    }
+
+    /** Adds the deletion of a name. Returns false if a record of it waits, because that one is newer. */
+    synchronized boolean addDeletion(String name) {
+        if (unsaved.containsKey(name)) {
+            return false;
+        }
+        Unsaved entry = new Unsaved(name, null);
+        unsaved.put(name, entry);
+        ready.add(entry);
+        return true;
+    }
+
+    /** Gives up all records, and returns those who waited. */
+    synchronized List<Waiter> dropAll() {
+        List<Waiter> waiters = cancelAttempts();
+        unsaved.values().forEach(entry -> entry.waitsForRetry = false);
+        unsaved.clear();
+        ready.clear();
+        postponed.clear();
+        return waiters;
+    }
+
+    /** Makes the records that are being saved ready again. Returns all who wait for any record; they wait no more. */
+    synchronized List<Waiter> cancelAttempts() {
+        List<Waiter> waiters = new ArrayList<>();
+        for (Attempt attempt : attempts) {
+            for (Taken taken : attempt.records) {
+                waiters.addAll(taken.waiters);
+                ready.add(taken.unsaved);
+            }
+        }
+        attempts.clear();
+        for (Unsaved entry : unsaved.values()) {
+            waiters.addAll(entry.waiters);
+            entry.waiters = new ArrayList<>();
+        }
+        return waiters;
+    }
+
+    /** The next call; null when nothing is ready, or enough calls are under way. */
+    synchronized @Nullable Attempt begin() {
+        Unsaved next = attempts.size() >= AT_ONCE ? null : takeNext();
+        if (next == null) {
+            return null;
+        }
+        Attempt attempt = new Attempt();
+        attempt.records.add(new Taken(next));
+        while (mayShare(next) && mayShare(ready.peek()) && attempt.records.size() < MOST_TOGETHER) {
+            attempt.records.add(new Taken(ready.remove()));
+        }
+        attempts.add(attempt);
+        return attempt;
+    }
+
+    private boolean mayShare(@Nullable Unsaved entry) {
+        ChildRecord record = !together || entry == null || entry.alone ? null : entry.record;
+        return record != null && !record.isOutline() && !record.unreadable() && record.bytes() <= SMALL_BYTES;
+    }
+
+    private @Nullable Unsaved takeNext() {
+        while (!ready.isEmpty() && isOutline(ready.element().record)) {
+            postponed.add(ready.remove());
+        }
+        if (postponed.isEmpty()
+                || attempts.stream()
+                                .filter(each -> isOutline(each.records.get(0).record))
+                                .count()
+                        >= OUTLINES_AT_ONCE) {
+            return ready.poll();
+        }
+        Unsaved oldest = postponed.iterator().next();
+        postponed.remove(oldest);
+        return oldest;
+    }
+
+    private static boolean isOutline(@Nullable ChildRecord record) {
+        return record != null && record.isOutline();
+    }
+
+    synchronized boolean isUnderWay(Attempt attempt) {
+        return attempts.contains(attempt);
+    }
+
+    /** Ends an attempt that has succeeded, and returns those who waited for its records. */
+    synchronized List<Waiter> saved(Attempt attempt) {
+        List<Waiter> waiters = new ArrayList<>();
+        if (!attempts.remove(attempt)) {
+            return waiters; // cancelled before, so it is saved a second time, which is harmless
+        }
+        for (Taken taken : attempt.records) {
+            Unsaved entry = taken.unsaved;
+            entry.refusals = 0;
+            entry.problem = null;
+            entry.alone = false;
+            unsaved.remove(entry.name);
+            waiters.addAll(taken.waiters);
+            if (taken.isNewest()) {
+                waiters.addAll(entry.waiters);
+            } else {
+                entry.sinceMillis = time.millis();
+                unsaved.put(entry.name, entry); // at the end, because it is the newest now
+                ready.add(entry);
+            }
+        }
+        return waiters;
+    }
+
+    /** Ends a shared attempt that has failed. Its records are the next to be saved, each alone. */
+    synchronized void separate(Attempt attempt) {
+        if (attempts.remove(attempt)) {
+            for (Taken taken : attempt.records) {
+                taken.unsaved.alone = true;
+                taken.unsaved.waiters.addAll(taken.waiters);
+                ready.addFirst(taken.unsaved);
+            }
+        }
+    }
+
+    /** Ends an attempt whose only record the store has refused. Null when it was cancelled before. */
+    synchronized @Nullable Refusal refused(Attempt attempt, @Nullable String problem) {
+        if (!attempts.remove(attempt)) {
+            return null;
+        }
+        Taken taken = attempt.records.get(0);
+        Unsaved entry = taken.unsaved;
+        Refusal refusal = new Refusal(entry.refusals++, taken.waiters);
+        entry.problem = problem;
+        entry.alone = true;
+        if (taken.isNewest()) {
+            taken.waiters.addAll(entry.waiters);
+            entry.waiters = new ArrayList<>();
+            if (refusal.earlier() >= ENOUGH_REFUSALS && canBeDropped(entry.record)) {
+                unsaved.remove(entry.name); // the store has no record of a child that never started
+            } else {
+                entry.waitsForRetry = true;
+            }
+        } else {
+            ready.add(entry);
+        }
+        return refusal;
+    }
+
+    private static boolean canBeDropped(@Nullable ChildRecord record) {
+        return record == null || record.failedToStart();
+    }
+
+    /** Makes a refused record ready again, unless a newer one has done that. */
+    synchronized void retry(Taken refused) {
+        if (refused.unsaved.waitsForRetry) {
+            refused.unsaved.waitsForRetry = false;
+            ready.add(refused.unsaved);
+        }
+    }
+
+    synchronized int size() {
+        return unsaved.size();
+    }
+
+    /** Since when the oldest record has waited; the given time when there is none. */
+    synchronized long oldestMillis(long otherwise) {
+        return unsaved.isEmpty() ? otherwise : unsaved.values().iterator().next().sinceMillis;
+    }
+
+    synchronized @Nullable String oldestRefusal() {
+        for (Unsaved entry : unsaved.values()) {
+            if (entry.problem != null) {
+                return entry.problem;
+            }
+        }
+        return null;
+    }
+}
