@@ -337,13 +337,19 @@ public final class ChildProcess implements RunningChild {
                 waited.complete(null);
             }
             scheduled.set(false);
-            boolean permitted = services.permit().getAsBoolean();
-            boolean free = open && !over && !mustWait() && permitted;
-            boolean ordered = !orders.isEmpty() && !startMustWait(permitted);
-            if (ordered || (free && (timers.anyDue() || mailbox.size() > 0))) {
+            if (hasMoreToDo()) {
                 wake();
             }
         }
+    }
+
+    private boolean hasMoreToDo() {
+        boolean waiting = open && !over && !mustWait() && (mailbox.size() > 0 || timers.anyDue());
+        if (!waiting && orders.isEmpty()) {
+            return false; // without asking for the permit, which reads two clocks
+        }
+        boolean permitted = services.permit().getAsBoolean();
+        return (waiting && permitted) || (!orders.isEmpty() && !startMustWait(permitted));
     }
 
     /** Runs one order, timer or message. Returns false when there is nothing to do. */

@@ -146,8 +146,9 @@ public class ChildHost implements Host, ProcessOwner {
         if (child == null) {
             replyTo.accept(Reply.Refused.NOT_HERE);
         } else {
-            child.touchedMillis = time.millis();
-            long expiresAt = time.nanos() + TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
+            long now = time.nanos();
+            child.touchedMillis = TimeUnit.NANOSECONDS.toMillis(now);
+            long expiresAt = now + TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
             child.mailbox.offer(new Delivery(envelope, expiresAt, replyTo));
         }
     }

@@ -91,7 +91,6 @@ final class Channel {
             }
             waiting.add(pending);
             arrived++;
-            usedNanos = channels.time.nanos();
             flush();
             return true;
         } finally {
@@ -311,6 +310,7 @@ final class Channel {
         List<Pending> expired = new ArrayList<>();
         lock.lock();
         try {
+            usedNanos = nowNanos; // a tick follows each message, so sending needs no clock for this
             Pending.takeExpired(waiting.iterator(), nowNanos, expired);
             Pending.takeExpired(refused.iterator(), nowNanos, expired);
             Pending.takeExpired(underWay.iterator(), nowNanos, expired);
