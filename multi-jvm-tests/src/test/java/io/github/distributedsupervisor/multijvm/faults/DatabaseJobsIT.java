@@ -21,6 +21,8 @@ class DatabaseJobsIT {
 
     private static final int ROUNDS = Scenario.rounds(2);
     private static final Duration BETWEEN_FAULTS = Duration.ofSeconds(5);
+    /** A node learns of its drop at its next beat, and the test a moment later. */
+    private static final Duration DROP_NOTICED = Duration.ofSeconds(1);
 
     private final List<Fault> kills = new ArrayList<>();
     private final List<Fault> drops = new ArrayList<>();
@@ -58,13 +60,13 @@ class DatabaseJobsIT {
         cluster.load(victim);
     }
 
-    /** The database refuses the saves of the loser from its drop on, so its last runs may be repeated as after a kill. */
+    /** The loser may begin a run until it learns of its drop. The end of that run is not saved, so it is repeated. */
     private void split(DatabaseCluster cluster) throws Exception {
         runUndisturbed(cluster);
         cluster.network.split(0);
         int loser = cluster.awaitStandbyAmong(0, 1);
         long dropped = System.nanoTime();
-        drops.add(new Fault(cluster.node(loser).id(), dropped - DatabaseCluster.LEASE.toNanos(), dropped));
+        drops.add(new Fault(cluster.node(loser).id(), dropped - DROP_NOTICED.toNanos(), dropped));
         cluster.awaitAllRunningOn(1 - loser);
         cluster.network.heal();
     }

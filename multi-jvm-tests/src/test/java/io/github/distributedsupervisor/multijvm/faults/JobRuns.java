@@ -153,10 +153,12 @@ final class JobRuns {
     private Counts missing(String job, NavigableMap<Long, List<Run>> byDue, long period) {
         int late = 0;
         List<String> skipped = new ArrayList<>();
+        long end = Long.MIN_VALUE;
         for (long before : byDue.headMap(byDue.lastKey()).keySet()) {
-            Long end = reported.getOrDefault(job, Map.of()).get(before);
+            // an earlier run may have been repeated after this one
+            end = Math.max(end, reported.getOrDefault(job, Map.of()).getOrDefault(before, Long.MIN_VALUE));
             for (long time = before + period; time < byDue.higherKey(before); time += period) {
-                if (end != null && end >= time) {
+                if (end >= time) {
                     late++;
                 } else {
                     skipped.add(job + " at " + time + ", after " + byDue.get(before) + " that ended at " + end);

@@ -34,6 +34,18 @@ class JobRunsTest {
         assertThat(counts.repeated()).isEqualTo(1);
     }
 
+    /** A dropped node has made two runs whose ends were not saved. The first is repeated, and replaces the others. */
+    @Test
+    void repetitionOfAnEarlierRunMakesUpForMissedRuns() throws IOException {
+        log("a", run(3_000, 5_900) + run(6_000, 6_020));
+        log("b", run(3_000, 12_600) + run(15_000, 15_020));
+
+        Counts counts = count(new Fault("a", 5_000, 6_100));
+
+        assertThat(counts.skipped()).isEmpty();
+        assertThat(counts.late()).isEqualTo(2);
+    }
+
     @Test
     void gapAfterPunctualRunIsSkipped() throws IOException {
         log("a", run(3_000, 3_020) + run(9_000, 9_020));
