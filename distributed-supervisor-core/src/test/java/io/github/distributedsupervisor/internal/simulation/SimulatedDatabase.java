@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.group.Group;
@@ -176,7 +177,19 @@ final class SimulatedDatabase {
                 simulation.after(simulation.between(0, 2_000), () -> commit(child));
                 throw SimulatedTransport.NO_ANSWER;
             }
+            simulation.referee.check(
+                    !undoesRemoval(child), () -> "an instance of an earlier term has overwritten a tombstone: " + child);
             commit(child);
+        }
+
+        private boolean undoesRemoval(StoredChild child) {
+            return !child.removed()
+                    && child.incarnation() < new GroupRules().lowestIncarnation(row.term(), 0)
+                    && children.all().stream()
+                            .anyMatch(kept -> kept.name().equals(child.name())
+                                    && kept.removed()
+                                    && kept.incarnation() == child.incarnation()
+                                    && kept.revision() <= child.revision());
         }
 
         private void commit(StoredChild child) {
