@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.RemovedFields;
 import java.io.Externalizable;
@@ -29,10 +31,11 @@ import org.jspecify.annotations.Nullable;
 /** The fields and constants that a class of the application has today. */
 final class Layout {
 
-    private static final ClassValue<Layout> ALL = new ClassValue<>() {
+    /** Threads that need the same class at once wait for one of them, because creating its accessors is slow. */
+    private static final ClassValue<AtomicReference<@Nullable Layout>> ALL = new ClassValue<>() {
         @Override
-        protected Layout computeValue(Class<?> type) {
-            return new Layout(type);
+        protected AtomicReference<@Nullable Layout> computeValue(Class<?> type) {
+            return new AtomicReference<>();
         }
     };
 
@@ -91,7 +94,14 @@ final class Layout {
     }
 
     static Layout of(Class<?> type) {
-        return ALL.get(type);
+        AtomicReference<@Nullable Layout> slot = ALL.get(type);
+        Layout known = slot.get();
+        if (known != null) {
+            return known;
+        }
+        synchronized (slot) {
+            return Objects.requireNonNull(slot.updateAndGet(found -> found != null ? found : new Layout(type)));
+        }
     }
 
     /** Tells a field from one of the same name in a subclass. */
@@ -100,6 +110,11 @@ final class Layout {
     }
 
     ObjectInstantiator<?> instantiator() {
+        ObjectInstantiator<?> known = instantiator;
+        return known != null ? known : createInstantiator();
+    }
+
+    private synchronized ObjectInstantiator<?> createInstantiator() {
         ObjectInstantiator<?> known = instantiator;
         if (known == null) {
             known = type.isRecord() || hasPlainConstructor()
