@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public enum Mitigation {
     LEASE_CHECK(54, "the lease is checked before each message and start"),
     STOP_WHEN_LOST(13, "children stop when their node has no lease and gets none"),
-    FROM_SENDING(-495947, "a lease counts from when it was asked for, not from the answer"),
+    FROM_SENDING(-499546, "a lease counts from when it was asked for, not from the answer"),
     WALL_CLOCK(957, "a lease also ends when the wall clock says so"),
     MAJORITY(22, "a lease needs more than half of the nodes"),
     ELECTORATE(38, "a node that joins is counted at once"),
@@ -21,14 +21,14 @@ public enum Mitigation {
             16752,
             "children of a lost node start elsewhere only when a quorum of nodes has said that it does not run them"),
     NO_LEASE_IN_A_MERGE(258, "a node has no lease while it is merged"),
-    STOP_AT_MERGING(514, "in a merge, the side that joins the other one stops its children first"),
+    STOP_AT_MERGING(49, "in a merge, the side that joins the other one stops its children first"),
     MERGED_INCARNATION(258, "after a merge, the incarnation is greater than on both sides"),
     MERGED_TOMBSTONES(38, "what one side has removed stays removed"),
     MERGED_NEWEST(258, "a merge keeps what the side with the quorum has written"),
     LAST_QUORUM(38, "a node confirms no leases while so many nodes are missing that they could be a quorum without it"),
     MERGED_START(
             null, "when both sides of a split start a child and one start fails, the child of the other side stays"),
-    COMPARE_AND_SET(530, "a record changes only if it still has the revision that the writer has read"),
+    COMPARE_AND_SET(933, "a record changes only if it still has the revision that the writer has read"),
     SAME_INCARNATION(
             881, "a child is claimed only if its record still has the incarnation that was found to have ended"),
     HOST_ALIVE(881, "a child is claimed only when its host is not a member any more"),

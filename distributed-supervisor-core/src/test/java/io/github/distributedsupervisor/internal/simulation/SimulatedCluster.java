@@ -150,6 +150,17 @@ final class SimulatedCluster {
         return !Arrays.asList(owners).contains(node);
     }
 
+    /** The oldest member has admitted the others, so it cannot lose one that it has never seen. */
+    void showMembersToOldest() {
+        SimulatedNode oldest = members.get(0);
+        if (oldest.awake() && !ids().stream().allMatch(oldest.hazelcast()::sees)) {
+            oldest.hazelcast().membersChanged(ids(), membersVersion);
+            if (!oldest.foreign()) {
+                oldest.directory().electorate();
+            }
+        }
+    }
+
     void dissolve() {
         members.clear();
     }

@@ -166,6 +166,7 @@ final class SimulatedGrid {
             group.add(node);
         }
         if (groups.size() > 1) {
+            cluster.showMembersToOldest();
             simulation.trace("SPLIT", groups);
             clusters.remove(cluster);
             for (List<SimulatedNode> group : groups) {
