@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Action;
@@ -41,6 +43,7 @@ public final class Assignments {
     private final Arrivals arrivals;
     private final Window window;
     private boolean asksForClearance;
+    private Future<?> askAgain = CompletableFuture.completedFuture(true);
 
     public Assignments(NodeContext context, Host host, Claims claims, Checks checks, Arrivals arrivals) {
         this.context = context;
@@ -56,13 +59,19 @@ public final class Assignments {
         return window.isBackedUp();
     }
 
+    /** Whether the claim of this child waits for its turn. Any thread. */
+    boolean waits(String name) {
+        return window.waits(name);
+    }
+
     /** Finds out whether this node may create and claim children again. */
     void askForClearance(ClusterView view) {
         if (!asksForClearance) {
             takeover.ask(Map.of(), view, answer -> {
                 asksForClearance = false;
                 if (!answer.agreed()) {
-                    var unused = context.threads().after(answer.againMillis(), checks::look);
+                    askAgain.cancel(false);
+                    askAgain = context.threads().after(answer.againMillis(), checks::look);
                 }
             });
             asksForClearance = true;

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class ChildDifferences {
 
-    private static final int MOST = 1_000;
+    static final int MOST = 1_000;
 
     private final Host host;
     private final NodeDirectory directory;

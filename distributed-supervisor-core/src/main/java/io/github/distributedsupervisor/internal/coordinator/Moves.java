@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
@@ -38,6 +39,10 @@ public final class Moves {
 
     private final Set<String> moving = ConcurrentHashMap.newKeySet();
     private boolean begun;
+    /** Whether a child was handed off since no move was under way. */
+    private boolean moved;
+
+    private volatile boolean anyLeaves;
 
     public Moves(NodeContext context, Host host, Checks checks, Arrivals arrivals) {
         this.context = context;
@@ -46,7 +51,7 @@ public final class Moves {
         this.arrivals = arrivals;
         long slowMillis = 2 * context.settings().handoffTimeout().toMillis();
         this.forBalance =
-                new Window(context.threads(), () -> limit(context.settings().maxConcurrentMoves()), slowMillis);
+                new Window(context.threads(), () -> limit(anyLeaves ? context.settings().failoverSlice() : context.settings().maxConcurrentMoves()), slowMillis);
         this.fromLeavingNodes = new Window(context.threads(), () -> limit(Integer.MAX_VALUE), slowMillis);
     }
 
@@ -57,6 +62,19 @@ public final class Moves {
     /** The children whose move waits or is under way. Any thread. */
     Set<String> moving() {
         return Collections.unmodifiableSet(moving);
+    }
+
+    /** Whether the move of this child waits for its turn. Any thread. */
+    boolean waits(String name) {
+        return forBalance.waits(name) || fromLeavingNodes.waits(name);
+    }
+
+    /** While a node leaves, waiting moves for balance are decided again quickly, so that it need not wait. Any thread. */
+    void see(ClusterView view) {
+        anyLeaves = view.anyLeaves();
+        if (anyLeaves) {
+            context.threads().control().execute(this::open);
+        }
     }
 
     /**
@@ -107,7 +125,8 @@ public final class Moves {
         if (againMillis >= 0) {
             checks.names(List.of(name), againMillis);
         }
-        if (moving.isEmpty() && dependsOnLoads()) {
+        if (moving.isEmpty() && moved && dependsOnLoads()) {
+            moved = false;
             checks.all();
         }
     }
@@ -145,6 +164,7 @@ public final class Moves {
         String name = request.name();
         String self = context.directory().self();
         Consumer<NodeReply> released = reply -> {
+            moved |= reply.status() == NodeReply.Status.OK;
             if (reply.status() != NodeReply.Status.OK) {
                 done.accept(RETRY_MILLIS);
             } else if (self.equals(request.target()) && !runsHere(name)) {

@@ -130,6 +130,8 @@ final class Pass {
         Set<String> missing = parts.taken().see(names, records, layout.mine()::contains, beganMillis);
         parts.storeRestore().compareAgain(missing);
         checks.names(missing, sweepMillis);
+        // an audit tells their hosts to write them again
+        checks.partitions(missing.stream().map(directory.partitions()::partitionOf).collect(Collectors.toSet()), sweepMillis, WorkQueue.Urgency.SOON);
         if (!missing.isEmpty() && !known) {
             checks.all(); // somebody may have cleared the map
         }

@@ -210,6 +210,7 @@ public final class ReconcileLoop {
             if (!now.states().equals(layout.states())) {
                 checks.partitions(now.owners().keySet(), 0, WorkQueue.Urgency.SOON);
             }
+            parts.moves().see(view);
             layout = now;
         }
         checks.addAllIfAsked();
@@ -262,6 +263,12 @@ public final class ReconcileLoop {
                 Math.max(1, sliceRecords() >> failedPasses),
                 partition -> layout.mine().contains(partition) ? ofOwn : ofOther,
                 parts.assignments().isBackedUp());
+        List<String> paced = slice.names().stream()
+                .filter(name -> parts.assignments().waits(name) || parts.moves().waits(name))
+                .toList();
+        paced.forEach(slice.names()::remove); // their turn will come, and reading them until then would be quadratic
+        long later = time.millis() + Reconciler.PACED_SWEEPS * sweepMillis;
+        paced.forEach(name -> checks.queue.addName(name, later, WorkQueue.Urgency.SOON));
         List<Integer> orphaned =
                 layout.owners().keySet().stream().filter(layout::isOrphaned).toList();
         if (!orphaned.isEmpty()) {

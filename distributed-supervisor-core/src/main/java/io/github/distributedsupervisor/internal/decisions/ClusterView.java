@@ -65,7 +65,7 @@ public record ClusterView(
     }
 
     /** Whether any node is shutting down. */
-    boolean anyLeaves() {
+    public boolean anyLeaves() {
         return states.keySet().stream()
                 .map(this::stateOf)
                 .anyMatch(state -> state == NodeState.DRAINING || state == NodeState.EVICTING);

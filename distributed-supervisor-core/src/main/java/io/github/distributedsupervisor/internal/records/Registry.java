@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
+import java.util.function.Predicate;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -32,7 +33,9 @@ public class Registry implements Records {
     private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
     private final @Nullable StoreClient stored;
-    private final boolean savesAhead;
+    /** Only the host may, because the grid refuses its writes only when another node has overtaken them. */
+    private final Predicate<ChildRecord> savesAhead;
+
     private final Executor executor;
     private final GridRecords grid;
     private final ManyRecords all;
@@ -88,7 +91,8 @@ public class Registry implements Records {
         this.stored = store == null
                 ? null
                 : new StoreClient(store, all::whole, node, place.storeThreads(), scheduler, place.time());
-        this.savesAhead = store instanceof FencedStore;
+        this.savesAhead = record -> store instanceof FencedStore
+ && record.hostedBy(hazelcast.getCluster().getLocalMember().getUuid().toString());
         this.executor = executor;
         this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
         this.changes = RegistryMap.changes(hazelcast);
@@ -134,7 +138,7 @@ public class Registry implements Records {
      */
     public CompletableFuture<Outcome> compareAndSet(
             @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
-        if (savesAhead && stored != null && expected != null && update.continuesRunOf(expected)) {
+        if (stored != null && expected != null && update.continuesRunOf(expected) && savesAhead.test(expected)) {
             CompletableFuture<Boolean> saved = stored.save(CompareAndSet.resultOf(expected.revision(), update));
             return save(grid.change(expected, update, condition), (store, record) -> saved);
         }

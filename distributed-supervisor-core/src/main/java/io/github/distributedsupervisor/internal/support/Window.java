@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.support;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ public final class Window {
     /** The tasks under way that count for the limit, with the tick in which they began. */
     private final Map<String, Long> counted = new HashMap<>();
 
+    private final Set<String> allWaiting = ConcurrentHashMap.newKeySet();
     private final Set<String> underWay = new HashSet<>();
     private long ticks;
     private boolean ticking;
@@ -63,6 +65,7 @@ public final class Window {
             hurry(name);
         }
         (first || urgent.containsKey(name) ? urgent : waiting).put(name, task);
+        allWaiting.add(name);
         open();
         return true;
     }
@@ -78,7 +81,12 @@ public final class Window {
 
     /** Whether a task with this name waits or is under way. */
     public boolean has(String name) {
-        return waiting.containsKey(name) || urgent.containsKey(name) || underWay.contains(name);
+        return waits(name) || underWay.contains(name);
+    }
+
+    /** Whether a task with this name waits for its turn. Any thread. */
+    public boolean waits(String name) {
+        return allWaiting.contains(name);
     }
 
     /** Whether tasks wait for their turn. Any thread. */
@@ -113,6 +121,7 @@ public final class Window {
     }
 
     private void begin(String name, Task task) {
+        allWaiting.remove(name);
         underWay.add(name);
         counted.put(name, ticks);
         AtomicBoolean over = new AtomicBoolean();
