@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.RemovedFields;
 import java.io.Externalizable;
@@ -17,7 +15,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.fory.annotation.Expose;
 import org.apache.fory.annotation.Ignore;

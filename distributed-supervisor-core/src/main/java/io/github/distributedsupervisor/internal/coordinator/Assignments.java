@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Action;
@@ -17,6 +15,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -16,9 +16,9 @@ public record AuditRequestHandler(Assignments assignments, ChildQueries queries,
         } else if (request instanceof AuditRequest.Compare compare) {
             queries.compare(compare, reply -> {
                 checks.names(reply.incarnations().keySet(), 0);
- if (reply.incarnations().size() >= ChildDifferences.MOST) {
- checks.all(); // there may be more, and their names stay taken only for a few sweeps
- }
+                if (reply.incarnations().size() >= ChildDifferences.MOST) {
+                    checks.all(); // there may be more, and their names stay taken only for a few sweeps
+                }
                 replyTo.accept(reply);
             });
         } else {

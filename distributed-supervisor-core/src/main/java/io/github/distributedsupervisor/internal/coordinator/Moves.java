@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.Action;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
@@ -50,8 +50,13 @@ public final class Moves {
         this.checks = checks;
         this.arrivals = arrivals;
         long slowMillis = 2 * context.settings().handoffTimeout().toMillis();
-        this.forBalance =
-                new Window(context.threads(), () -> limit(anyLeaves ? context.settings().failoverSlice() : context.settings().maxConcurrentMoves()), slowMillis);
+        this.forBalance = new Window(
+                context.threads(),
+                () -> limit(
+                        anyLeaves
+                                ? context.settings().failoverSlice()
+                                : context.settings().maxConcurrentMoves()),
+                slowMillis);
         this.fromLeavingNodes = new Window(context.threads(), () -> limit(Integer.MAX_VALUE), slowMillis);
     }
 

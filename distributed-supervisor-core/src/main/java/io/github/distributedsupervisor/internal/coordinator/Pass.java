@@ -131,7 +131,10 @@ final class Pass {
         parts.storeRestore().compareAgain(missing);
         checks.names(missing, sweepMillis);
         // an audit tells their hosts to write them again
-        checks.partitions(missing.stream().map(directory.partitions()::partitionOf).collect(Collectors.toSet()), sweepMillis, WorkQueue.Urgency.SOON);
+        checks.partitions(
+                missing.stream().map(directory.partitions()::partitionOf).collect(Collectors.toSet()),
+                sweepMillis,
+                WorkQueue.Urgency.SOON);
         if (!missing.isEmpty() && !known) {
             checks.all(); // somebody may have cleared the map
         }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.records;
 
-import java.util.function.Predicate;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -21,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +92,8 @@ public class Registry implements Records {
                 ? null
                 : new StoreClient(store, all::whole, node, place.storeThreads(), scheduler, place.time());
         this.savesAhead = record -> store instanceof FencedStore
- && record.hostedBy(hazelcast.getCluster().getLocalMember().getUuid().toString());
+                && record.hostedBy(
+                        hazelcast.getCluster().getLocalMember().getUuid().toString());
         this.executor = executor;
         this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
         this.changes = RegistryMap.changes(hazelcast);

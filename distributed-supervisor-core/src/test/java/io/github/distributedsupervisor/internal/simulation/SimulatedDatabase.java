@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.Collection;
@@ -178,7 +178,8 @@ final class SimulatedDatabase {
                 throw SimulatedTransport.NO_ANSWER;
             }
             simulation.referee.check(
-                    !undoesRemoval(child), () -> "an instance of an earlier term has overwritten a tombstone: " + child);
+                    !undoesRemoval(child),
+                    () -> "an instance of an earlier term has overwritten a tombstone: " + child);
             commit(child);
         }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.ThreadLocalAccessor;

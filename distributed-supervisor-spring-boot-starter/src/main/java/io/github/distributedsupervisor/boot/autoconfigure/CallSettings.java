@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Shutdown;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.DeclaredChild;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.NearestName;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.DeclaredChild;
 import io.github.distributedsupervisor.exception.InvalidArgumentException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;

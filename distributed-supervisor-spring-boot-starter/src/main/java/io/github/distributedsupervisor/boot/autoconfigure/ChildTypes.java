@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

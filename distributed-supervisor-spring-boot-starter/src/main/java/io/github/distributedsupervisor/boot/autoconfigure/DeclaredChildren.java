@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Schedule;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;

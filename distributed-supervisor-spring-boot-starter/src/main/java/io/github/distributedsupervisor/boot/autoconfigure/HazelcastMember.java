@@ -5,6 +5,8 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

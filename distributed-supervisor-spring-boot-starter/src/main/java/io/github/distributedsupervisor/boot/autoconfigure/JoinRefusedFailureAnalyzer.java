@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

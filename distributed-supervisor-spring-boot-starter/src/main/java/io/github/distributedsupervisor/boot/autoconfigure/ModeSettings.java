@@ -1,7 +1,13 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.StoreType;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
+import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -11,8 +17,6 @@ import org.springframework.core.env.Environment;
 
 /** Stops the start when settings contradict the type of the cluster, before anything connects. */
 final class ModeSettings {
-
-    static final String IS_ON = "distributed-supervisor.cluster.type is 'database'";
 
     private static final String PREFIX = PropertyNames.PREFIX + ".";
     private static final String OR_OFF = ", or remove distributed-supervisor.cluster.type.";
@@ -48,13 +52,13 @@ final class ModeSettings {
     private void checkDatabaseMode(SupervisorProperties properties) {
         if (properties.store().type() != StoreType.JDBC) {
             throw new InvalidSupervisorSetupException(
-                    IS_ON + ", but distributed-supervisor.store.type is not 'jdbc'.",
+                    ClusterType.IS_DATABASE + ", but distributed-supervisor.store.type is not 'jdbc'.",
                     "Set distributed-supervisor.store.type=jdbc" + OR_OFF);
         }
         String name = properties.cluster().name();
         if (name == null || name.length() > LONGEST_NAME) {
             throw new InvalidSupervisorSetupException(
-                    IS_ON + ", but distributed-supervisor.cluster.name is "
+                    ClusterType.IS_DATABASE + ", but distributed-supervisor.cluster.name is "
                             + (name == null ? "not set" : "longer than " + LONGEST_NAME + " characters")
                             + ". Nodes with the same database and the same name share their children.",
                     "Set distributed-supervisor.cluster.name, such as 'shop', on all nodes. If children are stored"
@@ -91,7 +95,8 @@ final class ModeSettings {
     private void refuse(String name, String why) {
         if (isSet(name)) {
             throw new InvalidSupervisorSetupException(
-                    PREFIX + name + " is set, but " + IS_ON + ": " + why + ".", "Remove " + PREFIX + name + OR_OFF);
+                    PREFIX + name + " is set, but " + ClusterType.IS_DATABASE + ": " + why + ".",
+                    "Remove " + PREFIX + name + OR_OFF);
         }
     }
 
@@ -109,7 +114,8 @@ final class ModeSettings {
     static void requireDatabaseMode(DistributedSupervisor supervisor) {
         if (supervisor.operations().role().isEmpty()) {
             throw new InvalidSupervisorSetupException(
-                    IS_ON + ", but the supervisor '" + supervisor.name() + "' does not use the starter's store: a"
+                    ClusterType.IS_DATABASE + ", but the supervisor '" + supervisor.name()
+                            + "' does not use the starter's store: a"
                             + " DistributedSupervisorCustomizer has replaced it, or the application builds the"
                             + " supervisor itself. It would run its children on standbys too.",
                     "Remove the call of store(...) from the customizer, and declare further supervisors under"

@@ -2,6 +2,9 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;

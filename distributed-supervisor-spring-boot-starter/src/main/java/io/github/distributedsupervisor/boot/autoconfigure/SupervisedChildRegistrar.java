@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -5,6 +5,13 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
+import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigPostProcessor;
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
+import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -36,7 +43,7 @@ import org.springframework.core.env.Environment;
 class SupervisorHazelcastAutoConfiguration {
 
     /** The bean that exists when the application has no Hazelcast configuration of its own. */
-    static final String OWN_CONFIG = "supervisorHazelcastConfig";
+    static final String OWN_CONFIG = HazelcastConfigs.OWN_CONFIG;
 
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor supervisorEmptyValues(Environment environment) {

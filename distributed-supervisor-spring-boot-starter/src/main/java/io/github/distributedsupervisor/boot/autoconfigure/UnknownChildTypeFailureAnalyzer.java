@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.settings.NearestName;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import java.util.Set;
 import org.springframework.beans.factory.BeanFactory;

@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
+import io.github.distributedsupervisor.boot.internal.settings.NearestName;
+import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Map;

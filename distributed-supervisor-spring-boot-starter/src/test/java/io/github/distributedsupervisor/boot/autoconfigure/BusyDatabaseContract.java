@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jayway.jsonpath.JsonPath;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;

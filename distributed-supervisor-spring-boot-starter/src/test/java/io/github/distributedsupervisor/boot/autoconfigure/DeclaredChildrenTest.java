@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.InvalidArgumentException;

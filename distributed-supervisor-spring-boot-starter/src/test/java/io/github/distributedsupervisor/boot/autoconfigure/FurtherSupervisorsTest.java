@@ -16,6 +16,8 @@ import io.github.distributedsupervisor.boot.ChildStartedEvent;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.autoconfigure.annotated.Clerk;
 import io.github.distributedsupervisor.boot.autoconfigure.annotated.Greeting;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

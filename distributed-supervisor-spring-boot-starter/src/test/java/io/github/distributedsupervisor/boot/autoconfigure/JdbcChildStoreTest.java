@@ -8,6 +8,9 @@ import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.github.distributedsupervisor.boot.internal.store.Durability;
+import io.github.distributedsupervisor.boot.internal.store.JdbcChildStore;
+import io.github.distributedsupervisor.boot.internal.store.StoreConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

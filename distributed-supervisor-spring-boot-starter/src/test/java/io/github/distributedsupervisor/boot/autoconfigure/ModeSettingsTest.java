@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.database.Dialect;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;

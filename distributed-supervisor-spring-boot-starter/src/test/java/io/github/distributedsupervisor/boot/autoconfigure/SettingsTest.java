@@ -8,6 +8,8 @@ import com.hazelcast.config.Config;
 import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.applications.Applications;
+import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;

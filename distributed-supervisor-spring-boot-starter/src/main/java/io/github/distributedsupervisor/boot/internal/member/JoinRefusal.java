@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers why a cluster refused the last member that was started. Hazelcast writes the reason only into the log. The
  * exception that ends the application says only "Node failed to start!".
  */
-final class JoinRefusal implements LifecycleListener, HazelcastInstanceAware, LogListener {
+public final class JoinRefusal implements LifecycleListener, HazelcastInstanceAware, LogListener {
 
     private static final Pattern REASON = Pattern.compile(
             "(?:Reason of failure for node join|A Configuration mismatch was detected): (.*)", Pattern.DOTALL);
@@ -36,7 +36,7 @@ final class JoinRefusal implements LifecycleListener, HazelcastInstanceAware, Lo
         config.addListenerConfig(new ListenerConfig(new JoinRefusal()));
     }
 
-    static @Nullable String last() {
+    public static @Nullable String last() {
         return last;
     }
 

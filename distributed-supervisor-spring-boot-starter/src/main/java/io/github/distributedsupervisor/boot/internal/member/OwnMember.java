@@ -1,27 +1,28 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /** Creates the Hazelcast member of an application that has no Hazelcast configuration of its own. */
-final class OwnMember {
+public final class OwnMember {
 
     private final ClusterType type;
     private final @Nullable ClusterTls tls;
 
-    OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles) {
+    public OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles) {
         this.type = cluster.type();
         this.tls = ClusterTls.of(cluster, bundles);
     }
 
     /** Returns when the member has joined. After a failure, it may be called again with the same configuration. */
-    HazelcastInstance create(Config config) {
+    public HazelcastInstance create(Config config) {
         if (tls != null) {
             String name = config.getInstanceName();
             HazelcastInstance existing = StringUtils.hasText(name) ? Hazelcast.getHazelcastInstanceByName(name) : null;

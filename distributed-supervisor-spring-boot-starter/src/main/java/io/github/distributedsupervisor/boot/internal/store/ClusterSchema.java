@@ -1,8 +1,10 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.database.Dialect;
 import io.github.distributedsupervisor.boot.internal.database.Tables;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,19 +19,20 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** Creates the tables of the database mode, if the properties say so, and checks that they exist. */
-final class ClusterSchema {
+public final class ClusterSchema {
 
     /** A script can fail while another node runs it, once for each table. */
     private static final int ATTEMPTS = 3;
 
     private ClusterSchema() {}
 
-    static Dialect prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
+    public static Dialect prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
         String product = FirstConnection.to(dataSource).product();
         Dialect dialect = Dialect.ofProduct(product)
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
-                        ModeSettings.IS_ON + ", which works with PostgreSQL, MariaDB, MySQL and H2, but the database"
-                                + " is " + product + ".",
+                        ClusterType.IS_DATABASE
+                                + ", which works with PostgreSQL, MariaDB, MySQL and H2, but the database" + " is "
+                                + product + ".",
                         "Use one of these for the store, or remove distributed-supervisor.cluster.type."));
         boolean create = mode == InitializeSchema.ALWAYS
                 || (mode == InitializeSchema.EMBEDDED && EmbeddedDatabaseConnection.isEmbedded(dataSource));
@@ -43,7 +46,7 @@ final class ClusterSchema {
         }
         if (why != null) {
             throw new InvalidSupervisorSetupException(
-                    ModeSettings.IS_ON + ", but the tables '" + tables.group() + "' and '" + tables.member() + "' "
+                    ClusterType.IS_DATABASE + ", but the tables '" + tables.group() + "' and '" + tables.member() + "' "
                             + (create ? "cannot be created: " : "are missing or cannot be read: ")
                             + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
                     "Create them with the script " + dialect.script() + " from the starter's jar, for example as a"

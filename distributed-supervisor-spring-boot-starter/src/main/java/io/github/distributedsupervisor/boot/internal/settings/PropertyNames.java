@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -18,10 +18,10 @@ import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Knows the names of the {@link SupervisorProperties}, and recognizes them however their words are separated. */
-final class PropertyNames {
+public final class PropertyNames {
 
-    static final String PREFIX = "distributed-supervisor";
-    static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(PREFIX);
+    public static final String PREFIX = "distributed-supervisor";
+    public static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of(PREFIX);
 
     private static final String LETTERS_OF_PREFIX = "distributedsupervisor";
     private static final int MOST_TYPOS = 2;
@@ -34,10 +34,10 @@ final class PropertyNames {
      * @param exact false when the prefix is misspelt or follows {@code spring}
      * @param words those after the prefix, in lower case
      */
-    record Prefixed(boolean exact, List<String> words) {}
+    public record Prefixed(boolean exact, List<String> words) {}
 
     /** Splits the name of a property or of an environment variable. Returns nothing for those of other libraries. */
-    static Optional<Prefixed> split(String name) {
+    public static Optional<Prefixed> split(String name) {
         List<String> words = Stream.of(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1))
                 .filter(word -> !word.isEmpty())
                 .toList();
@@ -56,7 +56,7 @@ final class PropertyNames {
      *
      * @param supervisors the known names of further supervisors; any other name must be one word
      */
-    static Optional<String> of(List<String> words, Set<String> supervisors) {
+    public static Optional<String> of(List<String> words, Set<String> supervisors) {
         return below(PREFIX, SupervisorProperties.class, words, supervisors);
     }
 
@@ -92,7 +92,7 @@ final class PropertyNames {
     }
 
     /** Returns the property that is most similar to these words, if one is similar enough. */
-    static Optional<String> nearest(List<String> words) {
+    public static Optional<String> nearest(List<String> words) {
         List<String> names = new ArrayList<>();
         addNames("", SupervisorProperties.class, names);
         return of(words, Set.of())
@@ -110,7 +110,7 @@ final class PropertyNames {
     }
 
     /** Returns the types of the properties of a record, by their names. Returns none for any other type. */
-    static Map<String, Type> partsOf(Type type) {
+    public static Map<String, Type> partsOf(Type type) {
         Map<String, Type> parts = new LinkedHashMap<>();
         if (type instanceof Class<?> record && record.isRecord()) {
             Constructor<?> constructor = BeanUtils.getResolvableConstructor(record);

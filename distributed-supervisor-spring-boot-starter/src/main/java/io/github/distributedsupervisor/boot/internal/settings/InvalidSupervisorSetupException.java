@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
@@ -7,23 +7,23 @@ import org.jspecify.annotations.Nullable;
  * The application cannot start with its configuration. The message says what is wrong, and the action says how to
  * correct it.
  */
-final class InvalidSupervisorSetupException extends RuntimeException {
+public final class InvalidSupervisorSetupException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
     private final String action;
 
-    InvalidSupervisorSetupException(String description, String action) {
+    public InvalidSupervisorSetupException(String description, String action) {
         this(description, action, null);
     }
 
-    InvalidSupervisorSetupException(String description, String action, @Nullable Throwable cause) {
+    public InvalidSupervisorSetupException(String description, String action, @Nullable Throwable cause) {
         super(description, cause);
         this.action = action;
     }
 
-    String action() {
+    public String action() {
         return action;
     }
 }

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
@@ -7,8 +7,10 @@ import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.version.MemberVersion;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,9 +18,12 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /** Creates the Hazelcast configuration of an application that has none, and completes an existing one. */
-final class HazelcastConfigs {
+public final class HazelcastConfigs {
 
-    static final String SHUTDOWN_HOOK = "hazelcast.shutdownhook.enabled";
+    /** The name of the bean with the configuration of the starter. */
+    public static final String OWN_CONFIG = "supervisorHazelcastConfig";
+
+    public static final String SHUTDOWN_HOOK = "hazelcast.shutdownhook.enabled";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(HazelcastConfigs.class);
 
@@ -33,7 +38,8 @@ final class HazelcastConfigs {
      * Creates the configuration of a member. It communicates only with members on this machine, unless the properties
      * say otherwise.
      */
-    static Config ownConfig(Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
+    public static Config ownConfig(
+            Cluster cluster, @Nullable String applicationName, @Nullable ClassLoader classLoader) {
         Config config = new Config();
         config.setClusterName(hazelcastName(cluster, applicationName));
         NetworkConfig network = config.getNetworkConfig();
@@ -68,7 +74,7 @@ final class HazelcastConfigs {
     }
 
     /** Sets what the supervisor needs, unless the user has already set it. Idempotent. */
-    static void complete(Config config, @Nullable ClassLoader classLoader) {
+    public static void complete(Config config, @Nullable ClassLoader classLoader) {
         // Hazelcast's own hook would end the member abruptly while its children are still moving to other nodes
         setIfUnset(config, SHUTDOWN_HOOK, "false");
         RecommendedHazelcastSettings.applyTo(config);
@@ -79,7 +85,7 @@ final class HazelcastConfigs {
     }
 
     /** Makes the version of this application visible to all nodes. */
-    static void tellVersion(Config config, Environment environment) {
+    public static void tellVersion(Config config, Environment environment) {
         String version = environment.getProperty("spring.application.version");
         if (StringUtils.hasText(version)) {
             config.getMemberAttributeConfig().setAttribute(SupervisorNode.VERSION, version);
@@ -166,7 +172,7 @@ final class HazelcastConfigs {
         return defaultName(applicationName);
     }
 
-    static String defaultName(@Nullable String applicationName) {
+    public static String defaultName(@Nullable String applicationName) {
         String application = StringUtils.hasText(applicationName) ? applicationName : NAME_WITHOUT_APPLICATION;
         return application + "-" + System.getProperty("user.name", "unknown");
     }
@@ -188,7 +194,7 @@ final class HazelcastConfigs {
         }
     }
 
-    static boolean isLoopback(String address) {
+    public static boolean isLoopback(String address) {
         return address.startsWith("127.")
                 || address.startsWith("localhost")
                 || address.startsWith("[::1]")

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
@@ -69,7 +69,7 @@ import org.springframework.util.unit.DataSize;
  * @param cluster Type of the cluster, and the Hazelcast member that is started when the application configures none.
  */
 @ConfigurationProperties("distributed-supervisor")
-record SupervisorProperties(
+public record SupervisorProperties(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("default") String name,
         @Nullable String nodeName,
@@ -100,7 +100,7 @@ record SupervisorProperties(
         @DefaultValue Console console,
         @DefaultValue Cluster cluster) {
 
-    SupervisorProperties {
+    public SupervisorProperties {
         Quorum.parse(minNodes); // fails for an invalid value, so that Spring names the property
         nodes = List.copyOf(nodes);
         messagePackages = List.copyOf(messagePackages);
@@ -111,7 +111,7 @@ record SupervisorProperties(
     }
 
     /** Binds the properties as for their bean, and lets a handler see each of them. */
-    static SupervisorProperties bind(Environment environment, BindHandler handler) {
+    public static SupervisorProperties bind(Environment environment, BindHandler handler) {
         return Binder.get(environment)
                 .bindOrCreate(
                         PropertyNames.ROOT,
@@ -126,9 +126,9 @@ record SupervisorProperties(
      * @param hosts Host names that people use to reach the application, such as ops.example.com or 10.0.0.7. If set,
      *     the endpoint refuses changes that are requested under any other name, which prevents DNS rebinding.
      */
-    record Endpoint(@DefaultValue List<String> hosts) {
+    public record Endpoint(@DefaultValue List<String> hosts) {
 
-        Endpoint {
+        public Endpoint {
             hosts = List.copyOf(hosts);
         }
     }
@@ -138,7 +138,7 @@ record SupervisorProperties(
      *
      * @param enabled Whether to serve the console at /supervisor.
      */
-    record Console(@DefaultValue("false") boolean enabled) {}
+    public record Console(@DefaultValue("false") boolean enabled) {}
 
     /**
      * The store that keeps the children when all nodes stop. It is the same for all supervisors of the application and
@@ -152,7 +152,7 @@ record SupervisorProperties(
      * @param schema Script that creates the table.
      * @param platform Platform to use in the name of the script, by default the one of the database.
      */
-    record Store(
+    public record Store(
             @DefaultValue("none") StoreType type,
             @DefaultValue("supervised_child") String table,
             @DefaultValue("embedded") InitializeSchema initializeSchema,
@@ -165,7 +165,7 @@ record SupervisorProperties(
         private static final Pattern TABLE =
                 Pattern.compile("[A-Za-z_][A-Za-z0-9_$]*(\\.[A-Za-z_][A-Za-z0-9_$]*){0,2}");
 
-        Store {
+        public Store {
             if (!TABLE.matcher(table).matches()) {
                 throw new IllegalArgumentException("store.table must be the name of a table, but is '" + table + "'");
             }
@@ -176,7 +176,7 @@ record SupervisorProperties(
      * When the table is created. Has the same values as Spring Boot's {@code DatabaseInitializationMode}, which is
      * missing in applications without a database.
      */
-    enum InitializeSchema {
+    public enum InitializeSchema {
         /** At each start, if it does not exist. */
         ALWAYS,
         /** Only in an embedded database. */
@@ -186,7 +186,7 @@ record SupervisorProperties(
     }
 
     /** Where the children are stored. */
-    enum StoreType {
+    public enum StoreType {
         /** Nowhere. When all nodes stop, only declared children come back. */
         NONE,
         /** In the DataSource of the application. */
@@ -202,7 +202,7 @@ record SupervisorProperties(
      * @param minResidency Time that a child stays on its node after a move before it may be moved again to balance the
      *     nodes.
      */
-    record Rebalance(
+    public record Rebalance(
             @DefaultValue("1s") Duration stableAfter,
             @DefaultValue("32") int maxConcurrentMoves,
             @DefaultValue("10s") Duration minResidency) {}
@@ -216,7 +216,7 @@ record SupervisorProperties(
      * @param maxMemory Maximum memory for messages that wait for the children of this node, by default an eighth of the
      *     heap. The same limit applies again to the messages that this node is sending.
      */
-    record Mailbox(
+    public record Mailbox(
             @DefaultValue("10000") int capacity,
             @DefaultValue("200000") int maxInFlight,
             @Nullable DataSize maxMemory) {}
@@ -229,16 +229,16 @@ record SupervisorProperties(
      * @param within Period in which restarts are counted.
      * @param backoff Delays before restarts.
      */
-    record Restarts(
+    public record Restarts(
             @DefaultValue("10") int maxRestarts,
             @DefaultValue("10m") Duration within,
             @DefaultValue Backoff backoff) {
 
-        Restarts {
+        public Restarts {
             new RestartIntensity(maxRestarts, within); // fails for an invalid value, so that Spring names the property
         }
 
-        RestartIntensity intensity() {
+        public RestartIntensity intensity() {
             return new RestartIntensity(maxRestarts, within);
         }
     }
@@ -253,18 +253,18 @@ record SupervisorProperties(
      *     the same time do not restart at the same time.
      * @param resetAfter Time that a child must run until its delays start again from the beginning.
      */
-    record Backoff(
+    public record Backoff(
             @DefaultValue("1s") Duration initial,
             @DefaultValue("2") double multiplier,
             @DefaultValue("5m") Duration max,
             @DefaultValue("0") double jitter,
             @DefaultValue("1m") Duration resetAfter) {
 
-        Backoff {
+        public Backoff {
             new RestartBackOff(initial, multiplier, max, jitter, resetAfter); // checks the values, as in Restarts
         }
 
-        RestartBackOff toBackOff() {
+        public RestartBackOff toBackOff() {
             return new RestartBackOff(initial, multiplier, max, jitter, resetAfter);
         }
     }
@@ -283,7 +283,7 @@ record SupervisorProperties(
      * @param preferredNode Name or address of the node on which the child runs whenever that node is available.
      * @param requiredNode Name or address of the only node on which the child may run.
      */
-    record DeclaredChild(
+    public record DeclaredChild(
             @Nullable String name,
             @Nullable String type,
             @DefaultValue List<String> args,
@@ -293,7 +293,7 @@ record SupervisorProperties(
             @Nullable String preferredNode,
             @Nullable String requiredNode) {
 
-        DeclaredChild {
+        public DeclaredChild {
             args = List.copyOf(args);
         }
     }
@@ -323,7 +323,7 @@ record SupervisorProperties(
      * @param kubernetes Discovery of other members in Kubernetes.
      * @param ssl Mutual TLS between the members.
      */
-    record Cluster(
+    public record Cluster(
             @DefaultValue("network") ClusterType type,
             @Nullable String name,
             @DefaultValue("5701") int port,
@@ -335,9 +335,9 @@ record SupervisorProperties(
             @DefaultValue Kubernetes kubernetes,
             @DefaultValue Ssl ssl) {
 
-        static final int LAST_PORT = 65_535;
+        public static final int LAST_PORT = 65_535;
 
-        Cluster {
+        public Cluster {
             members = List.copyOf(members);
             if (port < 1 || port > LAST_PORT) {
                 throw new IllegalArgumentException("the port must be 1 to " + LAST_PORT + ", but is " + port);
@@ -355,7 +355,7 @@ record SupervisorProperties(
          *     rooms.default.svc.cluster.local. If set, members are found with this service instead of by their
          *     addresses.
          */
-        record Kubernetes(@Nullable String serviceDns) {}
+        public record Kubernetes(@Nullable String serviceDns) {}
 
         /**
          * Mutual TLS between the members.
@@ -363,6 +363,6 @@ record SupervisorProperties(
          * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, all connections
          *     between members use TLS 1.3, and only nodes with a certificate that the bundle trusts can join.
          */
-        record Ssl(@Nullable String bundle) {}
+        public record Ssl(@Nullable String bundle) {}
     }
 }

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.database.DurableWrites;
 import io.github.distributedsupervisor.boot.internal.database.SharedSaves;
@@ -14,7 +14,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
-enum Durability implements DurableWrites {
+public enum Durability implements DurableWrites {
 
     /** The commit is enough, or nothing more can be done. */
     COMMIT,
@@ -61,7 +61,7 @@ enum Durability implements DurableWrites {
     }
 
     /** Prepares a database, and warns about settings with which it can still lose commits. */
-    static Durability prepare(DataSource dataSource, String table) {
+    public static Durability prepare(DataSource dataSource, String table) {
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         return switch (FirstConnection.to(dataSource).product()) {
             case "H2" -> ofH2(jdbc);

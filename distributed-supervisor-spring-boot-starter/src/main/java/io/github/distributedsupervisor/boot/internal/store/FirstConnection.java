@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -7,7 +8,7 @@ import javax.sql.DataSource;
 import org.springframework.core.NestedExceptionUtils;
 
 /** Reaches the database of the store while the application starts. */
-final class FirstConnection {
+public final class FirstConnection {
 
     /** The error code of H2 when processes open a file at the same moment. H2 itself has waited before. */
     private static final int OPENED_BY_OTHERS = 8_000;

@@ -1,9 +1,11 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.MemberTls;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.exception.MemberTlsException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -23,7 +25,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /** Starts members with the SSL bundle that {@code cluster.ssl.bundle} names, and follows its reloads. */
-final class ClusterTls {
+public final class ClusterTls {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterTls.class);
     private static final String PROPERTY = "distributed-supervisor.cluster.ssl.bundle";
@@ -59,16 +61,16 @@ final class ClusterTls {
     }
 
     /** Fails before any bean exists, so that the member of the application opens no plain port. */
-    static void requireOwnConfig(ConfigurableListableBeanFactory beans, Environment environment) {
+    public static void requireOwnConfig(ConfigurableListableBeanFactory beans, Environment environment) {
         if (StringUtils.hasText(
                         Binder.get(environment).bind(PROPERTY, String.class).orElse(""))
-                && !beans.containsBeanDefinition(SupervisorHazelcastAutoConfiguration.OWN_CONFIG)) {
+                && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
             throw notInstalled();
         }
     }
 
     /** Covers a member that comes from elsewhere although the configuration is the starter's. */
-    static void requireInstalled(Cluster cluster, HazelcastInstance member) {
+    public static void requireInstalled(Cluster cluster, HazelcastInstance member) {
         if (cluster.ssl().bundle() != null && !MemberTls.protects(member)) {
             throw notInstalled();
         }

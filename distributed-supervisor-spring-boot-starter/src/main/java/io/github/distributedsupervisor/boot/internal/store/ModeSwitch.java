@@ -1,8 +1,9 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.database.LentConnections;
 import io.github.distributedsupervisor.boot.internal.database.Owner;
 import io.github.distributedsupervisor.boot.internal.database.Tables;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -18,7 +19,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Looks at the start for what nodes with the other type of cluster have left in the database. */
-final class ModeSwitch {
+public final class ModeSwitch {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ModeSwitch.class);
     private static final int SECONDS = 10;
@@ -27,7 +28,7 @@ final class ModeSwitch {
     private final Tables tables;
     private final Owner owner;
 
-    ModeSwitch(DataSource dataSource, Tables tables, Owner owner) {
+    public ModeSwitch(DataSource dataSource, Tables tables, Owner owner) {
         this.jdbc = new JdbcTemplate(dataSource);
         this.tables = tables;
         this.owner = owner;
@@ -37,7 +38,7 @@ final class ModeSwitch {
      * For a node that ignores the list: refuses to run beside listed nodes. Deletes an empty list, which would let the
      * next node in the database mode take over at once, beside this one.
      */
-    void refuseListedNodes(LentConnections connections) {
+    public void refuseListedNodes(LentConnections connections) {
         List<String> lists;
         try {
             lists = connections.use(SECONDS, ModeSwitch::mayHaveLists) ? lists() : List.of();
@@ -94,7 +95,7 @@ final class ModeSwitch {
     }
 
     /** For the first node in the database mode: warns when the children were stored under another cluster name. */
-    void warnOfChildrenLeftUnder(String earlierName) {
+    public void warnOfChildrenLeftUnder(String earlierName) {
         if (!earlierName.equals(owner.cluster())
                 && lists().isEmpty()
                 && !hasChildren(owner.cluster())

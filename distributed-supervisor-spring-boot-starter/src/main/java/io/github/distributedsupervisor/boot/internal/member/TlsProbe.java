@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Greets the addresses at which a member looks for others. A member with TLS answers with the three bytes "TLS". */
-final class TlsProbe {
+public final class TlsProbe {
 
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final byte[] GREETING_OF_A_MEMBER = "HZC".getBytes(StandardCharsets.US_ASCII);
@@ -28,7 +28,7 @@ final class TlsProbe {
     }
 
     /** Knows listed members and a Kubernetes service, as {@link HazelcastConfigs} sets them. */
-    static Stream<InetSocketAddress> addresses(Config config) {
+    public static Stream<InetSocketAddress> addresses(Config config) {
         JoinConfig join = config.getAdvancedNetworkConfig().getJoin();
         int port = config.getNetworkConfig().getPort();
         String service = join.getKubernetesConfig().getProperty("service-dns");

@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -10,7 +11,7 @@ import org.springframework.util.StringUtils;
 /**
  * Detects in-memory databases. They cannot store children, because they end with the process and each node has its own.
  */
-final class VolatileDatabase {
+public final class VolatileDatabase {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(VolatileDatabase.class);
     private static final Pattern IN_MEMORY =
@@ -22,7 +23,7 @@ final class VolatileDatabase {
      * Throws an exception for an in-memory database that nobody has configured, and logs a warning for one that is
      * configured.
      */
-    static void refuse(DataSource dataSource, boolean ofSpringBoot, Environment environment) {
+    public static void refuse(DataSource dataSource, boolean ofSpringBoot, Environment environment) {
         String url = FirstConnection.to(dataSource).url();
         if (!isInMemory(url)) {
             return;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
@@ -17,7 +17,7 @@ import org.springframework.util.ReflectionUtils;
  * A second HikariCP pool with the settings of the application's pool. Uses reflection, because the library does not
  * depend on HikariCP.
  */
-final class OwnPool implements AutoCloseable {
+public final class OwnPool implements AutoCloseable {
 
     private static final String HIKARI = "com.zaxxer.hikari.";
     /** The supervisor saves eight records at once, and reads meanwhile. */

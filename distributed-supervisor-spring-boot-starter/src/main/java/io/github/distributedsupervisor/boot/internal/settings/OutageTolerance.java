@@ -1,18 +1,18 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import java.time.Duration;
 import org.springframework.boot.convert.DurationStyle;
 
 /** Reads the value of {@code cluster.outage-tolerance}. */
-final class OutageTolerance {
+public final class OutageTolerance {
 
     private static final Duration LONGEST = Duration.ofDays(365);
 
     private OutageTolerance() {}
 
     /** Returns the milliseconds, or {@link Group#FOREVER}. */
-    static long millis(String text) {
+    public static long millis(String text) {
         if (text.strip().equalsIgnoreCase("forever")) {
             return Group.FOREVER;
         }

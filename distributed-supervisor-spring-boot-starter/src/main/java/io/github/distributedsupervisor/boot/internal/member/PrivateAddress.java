@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -9,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Finds the address that {@code cluster.interface: auto} stands for. */
-final class PrivateAddress {
+public final class PrivateAddress {
 
     private static final String IS_AUTO = "distributed-supervisor.cluster.interface is 'auto', but ";
     private static final String NAME_IT = "Set the property to the address at which the other nodes reach this one, or"
@@ -18,11 +19,11 @@ final class PrivateAddress {
     private PrivateAddress() {}
 
     /** Returns the only private address of this machine for {@code auto}, and any other value as it is. */
-    static String resolve(String networkInterface) {
+    public static String resolve(String networkInterface) {
         return networkInterface.strip().equalsIgnoreCase("auto") ? onlyOneOf(ofThisMachine()) : networkInterface;
     }
 
-    static String onlyOneOf(List<InetAddress> addresses) {
+    public static String onlyOneOf(List<InetAddress> addresses) {
         List<String> found =
                 texts(addresses.stream().filter(PrivateAddress::isPrivate).toList());
         if (found.isEmpty()) {

@@ -1,11 +1,11 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ApplicationContext;
 
 /** Completes a Hazelcast configuration that is a bean, before a member is started with it. */
-record HazelcastConfigPostProcessor(ApplicationContext context) implements BeanPostProcessor {
+public record HazelcastConfigPostProcessor(ApplicationContext context) implements BeanPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String beanName) {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -6,19 +6,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the known name that is most similar to an unknown one. */
-final class NearestName {
+public final class NearestName {
 
     private NearestName() {}
 
     /** Returns the known name with the fewest changed letters, if it is similar enough. */
-    static Optional<String> find(String name, Collection<String> known) {
+    public static Optional<String> find(String name, Collection<String> known) {
         return known.stream()
                 .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
                 .filter(nearest -> distance(name, nearest) <= Math.max(2, name.length() / 3));
     }
 
     /** Says what to do about an unknown type of children. */
-    static String actionForUnknownType(String type, Collection<String> known) {
+    public static String actionForUnknownType(String type, Collection<String> known) {
         return find(type, known)
                         .map(name -> "Did you mean '" + name + "'? Else give")
                         .orElse("Give")
@@ -31,7 +31,7 @@ final class NearestName {
      * The edit distance, ignoring case. See Levenshtein, "Binary codes capable of correcting deletions, insertions, and
      * reversals", 1966.
      */
-    static int distance(String one, String other) {
+    public static int distance(String one, String other) {
         String from = one.toLowerCase(Locale.ROOT);
         String to = other.toLowerCase(Locale.ROOT);
         int[] row = new int[to.length() + 1];

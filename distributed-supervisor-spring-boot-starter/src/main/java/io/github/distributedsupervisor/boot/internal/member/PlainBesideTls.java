@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.member;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Ends the start of a member without TLS that finds only members with TLS, and says why. Hazelcast founds no cluster
  * then, but it tries for five minutes, and tells the reason at most in its log.
  */
-final class PlainBesideTls implements LifecycleListener, HazelcastInstanceAware {
+public final class PlainBesideTls implements LifecycleListener, HazelcastInstanceAware {
 
     /** For joining a cluster at another address. */
     private static final int PATIENCE_SECONDS = 10;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.database.Owner;
 import io.github.distributedsupervisor.boot.internal.database.SharedSaves;
@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
  * Stores each child in a row. Uses only SQL that every database understands, and what {@link Durability} and {@link
  * SharedSaves} add.
  */
-final class JdbcChildStore implements BatchStore {
+public final class JdbcChildStore implements BatchStore {
 
     private static final String OWNER = " WHERE cluster_name = ? AND supervisor_name = ?";
     /**
@@ -44,7 +44,7 @@ final class JdbcChildStore implements BatchStore {
     private final String supervisor;
     private final SharedSaves shared;
 
-    JdbcChildStore(
+    public JdbcChildStore(
             StoreConnections connections, Durability durability, String table, String cluster, String supervisor) {
         this.connections = connections;
         this.durability = durability;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.settings;
 
 import java.util.List;
 import java.util.Map;
@@ -19,19 +19,19 @@ import org.springframework.core.env.Environment;
  * Gives an empty property its default, so that <code>${PEERS:}</code> means "not set". Removes empty and repeated
  * entries from lists, except from the arguments of a child, whose positions count.
  */
-final class EmptyValues extends AbstractBindHandler {
+public final class EmptyValues extends AbstractBindHandler {
 
     private final ConfigurationPropertyName root;
     private final Environment environment;
 
     /** @param root other properties than those below this name are left alone */
-    EmptyValues(BindHandler parent, ConfigurationPropertyName root, Environment environment) {
+    public EmptyValues(BindHandler parent, ConfigurationPropertyName root, Environment environment) {
         super(parent);
         this.root = root;
         this.environment = environment;
     }
 
-    static boolean isEmpty(ConfigurationProperty property, Environment environment) {
+    public static boolean isEmpty(ConfigurationProperty property, Environment environment) {
         return property.getValue() instanceof CharSequence text
                 && environment.resolvePlaceholders(text.toString()).isBlank();
     }

@@ -1,7 +1,8 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.InitializeSchema;
-import io.github.distributedsupervisor.boot.autoconfigure.SupervisorProperties.Store;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,7 +23,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.StringUtils;
 
 /** Creates the table of the store, if the properties say so, and checks that it exists. */
-final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
+public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChildStoreSchema.class);
     private static final String PLATFORM = "@@platform@@";
@@ -36,7 +37,7 @@ final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
     /** The script that should have run, but that the library does not have. */
     private @Nullable String missingScript;
 
-    ChildStoreSchema(DataSource dataSource, Store store) {
+    public ChildStoreSchema(DataSource dataSource, Store store) {
         this(dataSource, store, new DatabaseInitializationSettings());
     }
 
@@ -109,7 +110,7 @@ final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
     /**
      * Checks that the table exists. Without it, no child could start, and the application would notice that only later.
      */
-    void requireTable() {
+    public void requireTable() {
         DataAccessException why = whyNoTable();
         if (why == null) {
             return;

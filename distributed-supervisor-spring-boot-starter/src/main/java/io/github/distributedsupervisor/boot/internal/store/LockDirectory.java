@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Prepares the folder in which nodes lock the files that tell their successors that they have died. */
-final class LockDirectory {
+public final class LockDirectory {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LockDirectory.class);
     private static final String PROPERTY = "distributed-supervisor.cluster.lock-directory";
@@ -19,7 +20,7 @@ final class LockDirectory {
     private LockDirectory() {}
 
     /** Returns null when no folder is configured and the default cannot be used. */
-    static @Nullable Path prepare(@Nullable String configured) {
+    public static @Nullable Path prepare(@Nullable String configured) {
         if (configured == null) {
             return ofThisUserIn(Path.of(System.getProperty("java.io.tmpdir")));
         }
@@ -36,7 +37,7 @@ final class LockDirectory {
     }
 
     /** Others must not own it: with a file of theirs, a node that is only cut off would count as dead. */
-    static @Nullable Path ofThisUserIn(Path temporary) {
+    public static @Nullable Path ofThisUserIn(Path temporary) {
         String user = System.getProperty("user.name", "unknown").replaceAll("[^A-Za-z0-9._-]", "_");
         Path folder = temporary.resolve("distributed-supervisor-" + user).toAbsolutePath();
         try {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.autoconfigure;
+package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.database.LentConnections;
 import java.sql.Connection;
@@ -24,10 +24,10 @@ import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
  * Lends connections to the store, and replaces those that have become useless. If possible, they come from a pool of its
  * own, because callers that wait for the store may hold all connections of the application.
  */
-final class StoreConnections implements LentConnections, AutoCloseable {
+public final class StoreConnections implements LentConnections, AutoCloseable {
 
     /** The name of the bean with which an application gives the store a data source of its own. */
-    static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
+    public static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(StoreConnections.class);
     private static final int UNKNOWN = -1;
@@ -46,13 +46,13 @@ final class StoreConnections implements LentConnections, AutoCloseable {
     private long second;
     private int replacedInSecond;
 
-    StoreConnections(DataSource given) {
+    public StoreConnections(DataSource given) {
         this.given = given;
         this.jdbc = new JdbcTemplate(given);
     }
 
     /** Stops using the connections of the given data source, or warns that this is not possible. */
-    void separate() {
+    public void separate() {
         String why = given instanceof AbstractDriverBasedDataSource ? null : openOwnPool(); // null for no pool at all
         if (why != null) {
             LOGGER.warn(
