@@ -46,6 +46,9 @@ final class CrashRestarts {
             quarantine(child, history);
         } else {
             host.change(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
+                if (child.leaving()) {
+                    return; // it was fenced while the crash was written, and nobody would stop a new instance
+                }
                 RunningChild next = host.newProcess(child.record(), child.mailbox);
                 child.backsOff(next);
                 child.runDeferred();

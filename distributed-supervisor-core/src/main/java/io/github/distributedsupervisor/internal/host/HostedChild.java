@@ -134,9 +134,9 @@ public final class HostedChild {
         return ranMillis;
     }
 
-    /** Its end is in the record. {@link Fencing} may have begun to stop it while that was written. */
+    /** Its end is in the record. */
     void backsOff(RunningChild next) {
-        move(Stage.BACKING_OFF, is(Stage.ENDING) || leaving());
+        move(Stage.BACKING_OFF, is(Stage.ENDING));
         process = next;
     }
 
