@@ -45,9 +45,9 @@ class ReferencePageTest {
             row(page, code(property.get("name")), defaultOf(property), String.valueOf(property.get("description")));
         }
         page.append("\nEach of `distributed-supervisor.children[n]`:\n\n| Property | |\n|---|---|\n");
-        String source = Files.readString(SOURCES.resolve("autoconfigure/SupervisorProperties.java"));
+        String source = Files.readString(SOURCES.resolve("internal/settings/SupervisorProperties.java"));
         Javadoc child = javadocs(source).stream()
-                .filter(each -> each.subject().startsWith("record DeclaredChild"))
+                .filter(each -> each.subject().contains("record DeclaredChild"))
                 .findFirst()
                 .orElseThrow();
         child.parameters().forEach((name, text) -> row(page, code(kebab(name)), text));
