@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules that keep the promises of the library. A test switches off one at a time and looks for a failure. */
 public enum Mitigation {
-    LEASE_CHECK(54, "the lease is checked before each message and start"),
+    LEASE_CHECK(184, "the lease is checked before each message and start"),
     STOP_WHEN_LOST(13, "children stop when their node has no lease and gets none"),
     FROM_SENDING(-499546, "a lease counts from when it was asked for, not from the answer"),
-    WALL_CLOCK(957, "a lease also ends when the wall clock says so"),
+    WALL_CLOCK(567, "a lease also ends when the wall clock says so"),
     MAJORITY(22, "a lease needs more than half of the nodes"),
     ELECTORATE(38, "a node that joins is counted at once"),
     MEMBERS_ONLY(41464, "the lease of a node that is no member is not confirmed"),
@@ -30,8 +30,8 @@ public enum Mitigation {
             null, "when both sides of a split start a child and one start fails, the child of the other side stays"),
     COMPARE_AND_SET(933, "a record changes only if it still has the revision that the writer has read"),
     SAME_INCARNATION(
-            881, "a child is claimed only if its record still has the incarnation that was found to have ended"),
-    HOST_ALIVE(881, "a child is claimed only when its host is not a member any more"),
+            962, "a child is claimed only if its record still has the incarnation that was found to have ended"),
+    HOST_ALIVE(962, "a child is claimed only when its host is not a member any more"),
     STILL_TOGETHER(124164, "a claim decided before a split is not written after it"),
     ONCE_ON_A_NODE(143908, "an instance that has left a node does not start there again"),
     REMOVE_WHEN_GONE(null, "a record is not removed while its instance still exists on this node"),
@@ -55,10 +55,10 @@ public enum Mitigation {
     WAIT_PASSED_ON(Mode.DATABASE, 44, "a change passes on the wait of its author"),
     STANDBY_WAITS(Mode.DATABASE, 238, "a standby waits for the whole tolerance"),
     SUCCESSOR_OF_DEAD(Mode.DATABASE, 249, "a successor waits less only if a listed node has ended"),
-    INCARNATION_OF_TERM(Mode.DATABASE, 20, "the incarnations of a term are above those of all earlier terms"),
+    INCARNATION_OF_TERM(Mode.DATABASE, 31, "the incarnations of a term are above those of all earlier terms"),
     FENCED_SAVES(Mode.DATABASE, 3, "the store refuses the saves of a node that is not listed"),
     COMPARISON(Mode.DATABASE, 19, "after a loss, a takeover or a merge, the records are compared with the store"),
-    AGREED_CHECKPOINT(Mode.DATABASE, 128, "a checkpoint counts only when all listed nodes have agreed after it");
+    AGREED_CHECKPOINT(Mode.DATABASE, 37, "a checkpoint counts only when all listed nodes have agreed after it");
 
     final Mode mode;
     /** A seed that fails without this rule; null when none is known. {@code .ci/seeds} searches new ones. */
