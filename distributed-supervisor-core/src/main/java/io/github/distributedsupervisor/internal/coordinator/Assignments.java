@@ -112,7 +112,7 @@ public final class Assignments {
 
     /** Carries out the decisions of one pass. Without a clearance, their names stay in the queue. */
     void add(List<Action.Assign> assigns, ClusterView view) {
-        if (!context.guard().isClear(context.directory().members())) {
+        if (!context.guard().memberRuns() || !context.guard().isClear(context.directory().members())) {
             checks.look();
             return;
         }
@@ -161,7 +161,7 @@ public final class Assignments {
                     checks.look(); // routine work has waited
                 }
             };
-            if (stillTrue.getAsBoolean()) {
+            if (context.guard().memberRuns() && stillTrue.getAsBoolean()) {
                 CoordinatedRecords.goOn(() -> claim(assign, done), done);
             } else {
                 done.accept(NodeReply.RETRY);

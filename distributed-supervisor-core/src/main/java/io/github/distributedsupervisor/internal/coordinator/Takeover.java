@@ -72,7 +72,7 @@ final class Takeover {
      * @param then gets the result later, on the control thread
      */
     void ask(Map<String, Long> names, ClusterView view, Consumer<Answer> then) {
-        if (!view.members().equals(context.directory().members())) {
+        if (!guard.memberRuns() || !view.members().equals(context.directory().members())) {
             threads.control().execute(() -> then.accept(Answer.askAgain(0)));
             return;
         }
