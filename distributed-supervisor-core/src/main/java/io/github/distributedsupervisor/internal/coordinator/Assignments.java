@@ -112,7 +112,8 @@ public final class Assignments {
 
     /** Carries out the decisions of one pass. Without a clearance, their names stay in the queue. */
     void add(List<Action.Assign> assigns, ClusterView view) {
-        if (!context.guard().memberRuns() || !context.guard().isClear(context.directory().members())) {
+        if (!context.guard().memberRuns()
+                || !context.guard().isClear(context.directory().members())) {
             checks.look();
             return;
         }

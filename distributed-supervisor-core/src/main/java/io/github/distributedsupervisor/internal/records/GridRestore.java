@@ -169,6 +169,15 @@ final class GridRestore {
             save.accept(current);
             return CompletableFuture.completedFuture(false);
         }
+        if (current != null
+                && ChildRecord.same(winner, stored)
+                && current.revision() >= stored.revision()
+                && !stored.unreadable()) {
+            // a replacement would raise its revision, and it would then look newer than later changes of its host
+            return submit(stored.name(), new CompareAndSet(current, null))
+                    .thenComposeAsync(
+                            answer -> merge(answer.applied() ? null : answer.current(), stored, save), Runnable::run);
+        }
         CompareAndSet change = new CompareAndSet(current, keepingRevision(winner));
         return submit(stored.name(), change)
                 .thenComposeAsync(

@@ -121,6 +121,7 @@ final class Referee {
 
     /** A standby gets only what the store has. */
     void standbyTakesOver() {
+        lost();
         IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
     }
 

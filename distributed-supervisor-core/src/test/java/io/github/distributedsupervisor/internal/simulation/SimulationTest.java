@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -83,6 +84,12 @@ class SimulationTest {
         first.run();
         second.run();
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
+    }
+
+    /** An outdated node copies a stored record into its grid, which is then merged with a later checkpoint. */
+    @Test
+    void copyOfAStoredRecordDoesNotLookNewer() {
+        assertThat(failureOf(Mode.DATABASE, 3648, Set.of())).isNull();
     }
 
     static Stream<Mitigation> rulesWithSeeds() {
