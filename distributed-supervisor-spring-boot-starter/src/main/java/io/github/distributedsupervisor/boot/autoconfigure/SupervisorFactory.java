@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -169,6 +170,11 @@ class SupervisorFactory {
         return first.supervisors().containsKey(bean) ? FurtherSupervisors.propertiesOf(bean, environment) : first;
     }
 
+    /** Also for a mock in the tests of an application, which has no operations. */
+    static Optional<NodeRole> roleOf(DistributedSupervisor supervisor) {
+        return Optional.ofNullable(supervisor.operations()).flatMap(operations -> operations.role());
+    }
+
     /**
      * Logs the cluster, the nodes and the main settings. They help when nodes do not find each other or children do not
      * start.
@@ -180,7 +186,7 @@ class SupervisorFactory {
             return; // the application has built its own supervisor on one of several members
         }
         beanFactory.getBeansOfType(DistributedSupervisor.class).forEach((bean, supervisor) -> {
-            NodeRole role = supervisor.operations().role().orElse(null);
+            NodeRole role = roleOf(supervisor).orElse(null);
             if (role != null) {
                 LOGGER.info(
                         "Supervisor '{}' has joined the cluster '{}' at {}; the database decides, outage-tolerance: {},"

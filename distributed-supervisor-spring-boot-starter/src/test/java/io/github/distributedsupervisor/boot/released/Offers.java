@@ -44,6 +44,10 @@ final class Offers {
     /** Begins the line of a method that an implementation must have, or of an element that an annotation must set. */
     static final String DUTY = "duty ";
 
+    /** The class behind the properties is no API. Its types are listed under the name that they had in f4f6c828. */
+    private static final String PROPERTIES_RELEASED = "boot.autoconfigure.SupervisorProperties";
+
+    private static final String PROPERTIES_NOW = "boot.internal.settings.SupervisorProperties";
     private static final String ROOT = "io.github.distributedsupervisor.";
 
     private final SortedSet<String> lines = new TreeSet<>();
@@ -192,12 +196,14 @@ final class Offers {
     }
 
     private void properties(String metadata) throws ReflectiveOperationException {
-        List<Map<String, Object>> properties = JsonPath.read(metadata, "$.properties");
+        List<Map<String, Object>> properties =
+                JsonPath.read(metadata.replace(PROPERTIES_NOW, PROPERTIES_RELEASED), "$.properties");
         for (Map<String, Object> each : properties) {
             add("property " + each.get("name") + ": " + each.get("type") + " = " + each.get("defaultValue"));
         }
         // the metadata does not describe the elements of a list
-        Class<?> child = load(ROOT + "boot.autoconfigure.SupervisorProperties$DeclaredChild");
+        Class<?> child = load(
+                ROOT + (metadata.contains(PROPERTIES_NOW) ? PROPERTIES_NOW : PROPERTIES_RELEASED) + "$DeclaredChild");
         for (Constructor<?> constructor : child.getDeclaredConstructors()) {
             for (Parameter each : constructor.getParameters()) {
                 DefaultValue usual = each.getAnnotation(DefaultValue.class);
