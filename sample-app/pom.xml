@@ -112,6 +112,8 @@
               <ignoredNonTestScopedDependencies combine.children="append">
                 <!-- Comes with spring-boot-starter-webmvc. -->
                 <dep>tools.jackson.core:jackson-databind</dep>
+                <!-- The starter makes the data source with it; only a test names it. -->
+                <dep>org.springframework.boot:spring-boot-jdbc</dep>
               </ignoredNonTestScopedDependencies>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Aggregators without classes, and the starter, whose classes Spring Boot finds by itself. -->
