@@ -42,6 +42,9 @@ final class StoreClient {
      */
     private static final long PATIENCE_MILLIS = 1_500;
 
+    /** After this time, other records do not gather behind a call any longer. */
+    private static final long SLOW_MILLIS = 50;
+
     private static final long SAVE_MILLIS = 10_000;
     private static final long FIRST_RETRY_MILLIS = 250;
     private static final int MOST_DOUBLINGS = 4;
@@ -165,11 +168,18 @@ final class StoreClient {
                     probe.ask();
                 }
             });
+            Future<?> slow = unsaved.sharesCalls() ? calls.later(SLOW_MILLIS, () -> overtake(begun)) : check;
             calls.<Boolean>call(SAVE_MILLIS, store -> write(store, begun.records), (written, failure) -> {
                 check.cancel(false);
+                slow.cancel(false);
                 ended(begun, Boolean.TRUE.equals(written), failure);
             });
         }
+    }
+
+    private void overtake(Attempt slow) {
+        unsaved.markSlow(slow);
+        saveReady();
     }
 
     private boolean write(ChildStore store, List<Taken> records) {

@@ -67,6 +67,7 @@ final class UnsavedRecords {
     /** One call of the store, for one record or for several whole and small ones. */
     static final class Attempt {
         final List<Taken> records = new ArrayList<>(1);
+        private boolean slow;
     }
 
     /** A record that is being saved. */
@@ -177,7 +178,7 @@ final class UnsavedRecords {
 
     /** The next call; null when nothing is ready, or enough calls are under way. */
     synchronized @Nullable Attempt begin() {
-        Unsaved next = attempts.size() >= AT_ONCE ? null : takeNext();
+        Unsaved next = attempts.size() >= AT_ONCE || gathers() ? null : takeNext();
         if (next == null) {
             return null;
         }
@@ -188,6 +189,22 @@ final class UnsavedRecords {
         }
         attempts.add(attempt);
         return attempt;
+    }
+
+    /** Small records wait for the end of a call that is not slow, because a commit costs more than many rows. */
+    private boolean gathers() {
+        return mayShare(ready.peek())
+                && ready.size() < MOST_TOGETHER
+                && attempts.stream().anyMatch(each -> !each.slow);
+    }
+
+    /** Lets no record gather behind this call any longer. Its row may be locked. */
+    synchronized void markSlow(Attempt attempt) {
+        attempt.slow = true;
+    }
+
+    boolean sharesCalls() {
+        return together;
     }
 
     private boolean mayShare(@Nullable Unsaved entry) {

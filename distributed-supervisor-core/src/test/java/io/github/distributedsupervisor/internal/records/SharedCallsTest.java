@@ -17,8 +17,11 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,15 +29,24 @@ import org.junit.jupiter.api.Test;
 class SharedCallsTest {
 
     private final Queue<Runnable> calls = new ArrayDeque<>();
-    /** Never runs anything, so no wait ends because of its length. */
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+    /** What is due within a second. Longer waits never end. */
+    private final Queue<Runnable> soon = new ArrayDeque<>();
+
+    private final ScheduledExecutorService scheduler = new ScheduledThreadPoolExecutor(0) {
+        @Override
+        public ScheduledFuture<?> schedule(Runnable action, long delay, TimeUnit unit) {
+            if (unit.toSeconds(delay) == 0) {
+                soon.add(action);
+            }
+            throw new RejectedExecutionException("the test runs it");
+        }
+    };
 
     private final Set<String> stored = new HashSet<>();
     private final List<Integer> shared = new ArrayList<>();
     private final StoreClient client;
 
     SharedCallsTest() {
-        scheduler.shutdownNow();
         client = new StoreClient(new Picky(), name -> null, "node", calls::add, scheduler, Time.SYSTEM);
     }
 
@@ -98,7 +110,20 @@ class SharedCallsTest {
         List<CompletableFuture<Boolean>> saves = saveMany("child-", 158, 0);
         runCalls();
         assertThat(saves).allMatch(save -> save.getNow(false));
-        assertThat(shared).containsExactly(100, 50);
+        assertThat(shared).containsExactly(100, 57);
+    }
+
+    @Test
+    void recordsOvertakeACallThatIsSlow() {
+        CompletableFuture<Boolean> locked = save("locked", 0);
+        calls.remove(); // it never returns
+        List<CompletableFuture<Boolean>> saves = saveMany("child-", 3, 0);
+        assertThat(calls).isEmpty();
+        soon.remove().run();
+        runCalls();
+        assertThat(saves).allMatch(save -> save.getNow(false));
+        assertThat(shared).containsExactly(3);
+        assertThat(locked).isNotDone();
     }
 
     @Test
@@ -115,7 +140,7 @@ class SharedCallsTest {
         CompletableFuture<Boolean> bad = save("bad", 0);
         saves.addAll(saveMany("after-", 20, 0));
         runCalls();
-        assertThat(shared).containsExactly(33);
+        assertThat(shared).containsExactly(40);
         assertThat(saves).allMatch(save -> save.getNow(false));
         assertThat(bad).isCompletedExceptionally();
         assertThat(client.report().unsaved()).isOne();
