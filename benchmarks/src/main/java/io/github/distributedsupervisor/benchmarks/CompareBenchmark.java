@@ -55,6 +55,8 @@ public final class CompareBenchmark {
      *   <li>{@code --before} and the benchmarks.jar of another build
      *   <li>the name of an SVG file for a picture
      * </ul>
+     *
+     * <p>The system property {@code settle} sets the seconds that {@code idle} waits before it measures.
      */
     public static void main(String[] arguments) throws IOException {
         HostProcess.endOnFailure();

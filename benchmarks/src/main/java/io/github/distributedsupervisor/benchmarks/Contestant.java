@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.benchmarks;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 /** What runs in a process that {@link CompareBenchmark} measures. */
@@ -19,6 +20,11 @@ interface Contestant {
      * @param remote whether the objects are in another process
      */
     LongFunction<CompletionStage<?>> calls(boolean remote) throws Exception;
+
+    /** The same calls for a thread that waits for each answer. */
+    default LongConsumer blocking(LongFunction<CompletionStage<?>> calls, boolean remote) {
+        return number -> calls.apply(number).toCompletableFuture().join();
+    }
 
     /** Starts new objects, and returns when other nodes know of each. */
     void start(List<String> names) throws Exception;

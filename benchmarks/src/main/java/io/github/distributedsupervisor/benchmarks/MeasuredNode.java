@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -118,10 +119,11 @@ public final class MeasuredNode {
             calls.put(remote, request);
         }
         double perSecond = Rounds.perSecond(request);
+        LongConsumer blocking = contestant.blocking(request, remote);
         List<Double> micros = new ArrayList<>();
         long end = System.nanoTime() + LATENCY_NANOS;
         for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-            request.apply(micros.size()).toCompletableFuture().join();
+            blocking.accept(micros.size());
             micros.add((System.nanoTime() - sent) / 1e3);
         }
         micros.sort(null);

@@ -38,6 +38,9 @@ final class Measurements {
     /** After this time a node has forgotten the routes to the children that it has called. */
     private static final long ROUTES_SECONDS = 16;
 
+    /** The wait before an idle cluster is measured. The JIT compilers stay busy for minutes. */
+    private static final long SETTLE_SECONDS = Long.getLong("settle", 20);
+
     private final String classPath;
     private final boolean quick;
     private final int manyChildren;
@@ -201,7 +204,7 @@ final class Measurements {
 
     private void idle(MeasuredCluster own, MeasuredCluster plain, String name, int fullSeconds) throws IOException {
         int seconds = quick ? 2 : fullSeconds;
-        sleep(TimeUnit.SECONDS, quick ? 0 : 20); // until the compilers have finished
+        sleep(TimeUnit.SECONDS, quick ? 0 : SETTLE_SECONDS);
         double ownBefore = own.cpuSeconds();
         double plainBefore = plain.cpuSeconds();
         sleep(TimeUnit.SECONDS, seconds);

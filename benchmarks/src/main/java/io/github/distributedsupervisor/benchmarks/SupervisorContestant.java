@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
@@ -47,13 +48,23 @@ final class SupervisorContestant implements Contestant {
 
     @Override
     public LongFunction<CompletionStage<?>> calls(boolean remote) {
-        List<String> names = IntStream.range(0, Integer.MAX_VALUE)
+        List<String> names = calledNames(remote);
+        start(names);
+        return number -> supervisor.callAsync(names.get((int) (number % OBJECTS)), Quote.any(number));
+    }
+
+    @Override
+    public LongConsumer blocking(LongFunction<CompletionStage<?>> calls, boolean remote) {
+        List<String> names = calledNames(remote);
+        return number -> supervisor.call(names.get((int) (number % OBJECTS)), Quote.any(number));
+    }
+
+    private List<String> calledNames(boolean remote) {
+        return IntStream.range(0, Integer.MAX_VALUE)
                 .mapToObj(i -> "echo-" + i)
                 .filter(name -> supervisor.isMine(name) != remote)
                 .limit(OBJECTS)
                 .toList();
-        start(names);
-        return number -> supervisor.callAsync(names.get((int) (number % OBJECTS)), Quote.any(number));
     }
 
     @Override
