@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 public enum Mitigation {
     LEASE_CHECK(184, "the lease is checked before each message and start"),
     STOP_WHEN_LOST(13, "children stop when their node has no lease and gets none"),
-    FROM_SENDING(-499546, "a lease counts from when it was asked for, not from the answer"),
+    FROM_SENDING(null, "a lease counts from when it was asked for, not from the answer"),
     WALL_CLOCK(567, "a lease also ends when the wall clock says so"),
     MAJORITY(22, "a lease needs more than half of the nodes"),
     ELECTORATE(38, "a node that joins is counted at once"),
-    MEMBERS_ONLY(41464, "the lease of a node that is no member is not confirmed"),
+    MEMBERS_ONLY(null, "the lease of a node that is no member is not confirmed"),
     TAKEOVER_HOLD(1, "children of a lost node start elsewhere only when its lease has ended"),
     LONGEST_LEASE(38, "the others wait for the longest lease that a node has"),
-    PROMISE(-456277, "a node that has agreed to a takeover no longer confirms the lease of the lost node"),
+    PROMISE(null, "a node that has agreed to a takeover no longer confirms the lease of the lost node"),
     CLEARANCE(10, "a node that has lost sight of another creates and claims nothing before a quorum agrees"),
     COLLECT_QUORUM(
-            16752,
+            null,
             "children of a lost node start elsewhere only when a quorum of nodes has said that it does not run them"),
     NO_LEASE_IN_A_MERGE(258, "a node has no lease while it is merged"),
     STOP_AT_MERGING(49, "in a merge, the side that joins the other one stops its children first"),
@@ -32,12 +32,12 @@ public enum Mitigation {
     SAME_INCARNATION(
             962, "a child is claimed only if its record still has the incarnation that was found to have ended"),
     HOST_ALIVE(962, "a child is claimed only when its host is not a member any more"),
-    STILL_TOGETHER(124164, "a claim decided before a split is not written after it"),
-    ONCE_ON_A_NODE(143908, "an instance that has left a node does not start there again"),
+    STILL_TOGETHER(null, "a claim decided before a split is not written after it"),
+    ONCE_ON_A_NODE(null, "an instance that has left a node does not start there again"),
     REMOVE_WHEN_GONE(null, "a record is not removed while its instance still exists on this node"),
-    LAPSE(9644, "children that wait for a new lease continue when it comes"),
-    BEFORE_IT_CAME(32533, "a new node also waits for leases that were confirmed before it joined"),
-    REFUSES_NEW(455, "a node that leaves refuses a child whose start was still being saved"),
+    LAPSE(null, "children that wait for a new lease continue when it comes"),
+    BEFORE_IT_CAME(null, "a new node also waits for leases that were confirmed before it joined"),
+    REFUSES_NEW(null, "a node that leaves refuses a child whose start was still being saved"),
     MEMBER_RUNS(11, "the lease ends with the Hazelcast member"),
     CONFIRMATION(19, "a change counts only when a quorum has confirmed the lease after it"),
     CHECKPOINT_BACKUPS(141, "a checkpoint counts only when the backups have it"),
@@ -61,7 +61,10 @@ public enum Mitigation {
     AGREED_CHECKPOINT(Mode.DATABASE, 37, "a checkpoint counts only when all listed nodes have agreed after it");
 
     final Mode mode;
-    /** A seed that fails without this rule; null when none is known. {@code .ci/seeds} searches new ones. */
+    /**
+     * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
+     * these rules have a script in {@link ScriptedFaultsTest}.
+     */
     final @Nullable Integer seed;
 
     private final String meaning;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class SimulatedFaults {
 
     private boolean atLeaseRequest;
     private int killed;
+    private Consumer<ChildRecord> onWrite = record -> {};
 
     SimulatedFaults(Simulation simulation) {
         this.simulation = simulation;
@@ -63,8 +65,14 @@ final class SimulatedFaults {
         repeat(1, soon ? 0 : 2_500, soon ? 1_000 : 6_500, () -> fault(simulation.chance(40) ? first : null));
     }
 
+    /** Shows each record before it is written. */
+    void onWrite(Consumer<ChildRecord> watcher) {
+        onWrite = watcher;
+    }
+
     /** Called before a node writes a record. */
     void writes(SimulatedNode writer, ChildRecord record) {
+        onWrite.accept(record);
         boolean joining = simulation.elapsed() <= SimulatedGrid.LONGEST_JOIN; // see mayJoin
         if (atClaim == 0 || record.phase() != Phase.STARTING || joining) {
             return;
@@ -303,7 +311,8 @@ final class SimulatedFaults {
     }
 
     private void cut(String how, List<SimulatedNode> some, List<SimulatedNode> others, int direction) {
-        if (others.stream().anyMatch(this::isUnknownAndAlone) || simulation.staysTogether) {
+        if (others.stream().anyMatch(node -> isUnknownAndAlone(node) || missesAFirstNode(node))
+                || simulation.staysTogether) {
             return;
         }
         simulation.trace("THE NETWORK IS CUT", how, some);
@@ -318,6 +327,13 @@ final class SimulatedFaults {
                 && node.directory().members().size() > 1
                 && ready().stream()
                         .noneMatch(other -> other != node && other.hazelcast().sees(node.id()));
+    }
+
+    /** Whether a node counts one of the first nodes, but does not see it as a member yet. See docs/simulation.md. */
+    private boolean missesAFirstNode(SimulatedNode node) {
+        return simulation.mode == Mode.MAJORITY
+                && simulation.elapsed() <= SimulatedGrid.LONGEST_JOIN + simulation.scenario.latestNewsMillis()
+                && node.guard().counted() > node.directory().members().size();
     }
 
     /** @param direction which messages are lost: 0 for those of the first group, 1 for those to it, 2 for both */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.BitSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class SimulatedNetwork {
     private final BitSet cut = new BitSet();
     private @Nullable String slowReceiver;
     private long slowMillis;
+    private BiPredicate<SimulatedNode, SimulatedNode> losesLeaseRequests = (from, to) -> false;
 
     SimulatedNetwork(Simulation simulation) {
         this.simulation = simulation;
@@ -33,6 +35,11 @@ final class SimulatedNetwork {
     void slowDown(SimulatedNode receiver, long millis) {
         slowReceiver = receiver.id();
         slowMillis = millis;
+    }
+
+    /** Loses the lease requests from one node to another. The answers to other requests still pass. */
+    void loseLeaseRequests(BiPredicate<SimulatedNode, SimulatedNode> which) {
+        losesLeaseRequests = which;
     }
 
     void heal() {
@@ -98,6 +105,9 @@ final class SimulatedNetwork {
         Pending pending = new Pending();
         String own = from.id();
         send(from, to, pending, receiver -> {
+            if (request.kind() == NodeRequest.Kind.LEASE && losesLeaseRequests.test(from, receiver)) {
+                return;
+            }
             pending.arrived = true;
             receiver.transport().asked(request, reply -> {
                 pending.sent = true;
