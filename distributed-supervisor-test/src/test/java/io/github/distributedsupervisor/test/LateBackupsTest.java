@@ -15,6 +15,7 @@ import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.merge.MergingValue;
 import com.hazelcast.spi.merge.SplitBrainMergePolicy;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,7 @@ class LateBackupsTest {
         cluster.heal();
 
         await().atMost(Duration.ofSeconds(60))
+                .ignoreException(SupervisorException.class) // the partition may not answer during the merge
                 .untilAsserted(() ->
                         assertThat(cluster.supervisor(1).whereis("made-alone")).isPresent());
         assertThat(ATTEMPTS).as("the other map was merged first").hasValueGreaterThan(1);
