@@ -152,6 +152,7 @@ public class NodeParts {
         directory.onGone(host::forgetSender);
         directory.hangsWhen(threads::controlHangs);
         directory.countsChildrenBy(host::count);
+        host.fencing.onReplacedLeft(name -> checks.names(List.of(name), 0));
         host.confirmsChangesBy(keeper::confirmation);
         host.catalog()
                 .coordinatedHere(

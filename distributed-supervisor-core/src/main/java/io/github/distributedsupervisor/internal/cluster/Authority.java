@@ -196,6 +196,15 @@ public abstract class Authority {
      */
     public abstract long giveUp(Set<String> members);
 
+    /**
+     * Like {@link #giveUp}, for the question of another node.
+     *
+     * @param seen the members that this node sees
+     */
+    public long giveUpAsAsked(Set<String> members, Set<String> seen) {
+        return giveUp(members);
+    }
+
     /** Whether these answers, by member, to a question of this term allow a takeover. */
     public abstract boolean areEnough(long term, Map<String, NodeReply> answers);
 

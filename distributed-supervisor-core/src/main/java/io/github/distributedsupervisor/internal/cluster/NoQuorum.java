@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 class NoQuorum extends QuorumGuard {
 
+    private static final long LATE_NEWS_MILLIS = 50;
+
     NoQuorum(ClusterTime time, Lease lease) {
         super(Quorum.off(), time, lease);
     }
@@ -22,6 +24,12 @@ class NoQuorum extends QuorumGuard {
     @Override
     public synchronized long giveUp(Set<String> members) {
         return 0;
+    }
+
+    /** The other node may not have heard of a new member yet, and would run that member's children a second time. */
+    @Override
+    public long giveUpAsAsked(Set<String> members, Set<String> seen) {
+        return members.containsAll(seen) ? 0 : LATE_NEWS_MILLIS;
     }
 
     @Override

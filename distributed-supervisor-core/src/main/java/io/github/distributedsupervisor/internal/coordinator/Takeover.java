@@ -136,7 +136,7 @@ final class Takeover {
         if (question.term() != guard.term()) {
             return NodeReply.RETRY;
         }
-        long hold = guard.giveUp(question.members());
+        long hold = guard.giveUpAsAsked(question.members(), context.directory().members());
         return new NodeReply.TakeoverAnswer(running(question.incarnations()), hold).toReply();
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ public final class Fencing {
     private final ControlThread threads;
     /** Receives the states of the stopped children. Null while children may run here. */
     private @Nullable BiConsumer<ChildRecord, byte[]> keep;
+
+    private volatile Consumer<String> replacedLeft = name -> {};
 
     Fencing(ChildHost host, ControlThread threads) {
         this.host = host;
@@ -75,13 +78,23 @@ public final class Fencing {
         stop(child, StopReason.SUPERSEDED, (record, state) -> {});
     }
 
+    /** Sets who hears the name of a replaced instance once it has left. Its record may still name this node. */
+    public void onReplacedLeft(Consumer<String> listener) {
+        replacedLeft = listener;
+    }
+
     private CompletableFuture<?> stop(HostedChild child, StopReason reason, BiConsumer<ChildRecord, byte[]> keeper) {
         child.leaves();
         return endProcess(child, reason, keeper)
                 .whenCompleteAsync(
                         (stopped, failure) -> {
                             host.events.stopped(child, reason);
-                            host.abandoned.afterItsEnd(child, () -> host.forget(child, null));
+                            host.abandoned.afterItsEnd(child, () -> {
+                                host.forget(child, null);
+                                if (reason == StopReason.SUPERSEDED) {
+                                    replacedLeft.accept(child.name);
+                                }
+                            });
                         },
                         threads.control());
     }

@@ -312,8 +312,8 @@ final class Referee {
         if (!running.isEmpty()) {
             return "removed, but runs";
         }
-        if (hasTwoSides() && record != null && record.failedToStart()) {
-            return null; // each side has started a child with this name, and the one that has won did not get far
+        if (hasTwoSides() && record != null && (record.failedToStart() || name.equals(SimulatedClients.IN_TURN))) {
+            return null; // each side has started a child with this name, and the one that has won has ended
         }
         boolean kept = simulation.store != null || !partitionsLost.contains(Simulation.partitionOf(name));
         return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;

@@ -2,9 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -175,18 +173,7 @@ class ScriptedFaultsTest {
         }
 
         private void startPinnedTo(SimulatedNode node) {
-            StoredSpec spec = new StoredSpec(
-                    SimulatedClients.TYPE,
-                    NEW,
-                    new byte[0],
-                    Restart.PERMANENT,
-                    Shutdown.infinity(),
-                    SimulatedClients.OFTEN,
-                    new NodePin(node.process(), false),
-                    0,
-                    Set.of(),
-                    List.of(),
-                    false);
+            StoredSpec spec = SimulatedClients.pinned(NEW, node);
             node.transport().asked(new ChildRequest.Start(spec, new UUID(0, node.number())), reply -> {});
         }
 

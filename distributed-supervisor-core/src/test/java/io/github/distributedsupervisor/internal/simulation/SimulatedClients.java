@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Schedule.Missed;
@@ -158,6 +159,22 @@ final class SimulatedClients {
     }
 
     /** @param then runs when the child exists, even if another request has started it */
+    /** A permanent child without runs that prefers this node. */
+    static StoredSpec pinned(String name, SimulatedNode node) {
+        return new StoredSpec(
+                TYPE,
+                name,
+                new byte[0],
+                Restart.PERMANENT,
+                Shutdown.infinity(),
+                OFTEN,
+                new NodePin(node.process(), false),
+                0,
+                Set.of(),
+                List.of(),
+                false);
+    }
+
     private void start(String name, Restart restart, Runnable then) {
         UUID id = new UUID(simulation.random.nextLong(), simulation.random.nextLong());
         boolean orGet = name.equals(IN_TURN);
