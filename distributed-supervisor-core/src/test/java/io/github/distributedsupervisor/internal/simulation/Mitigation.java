@@ -28,7 +28,7 @@ public enum Mitigation {
     LAST_QUORUM(38, "a node confirms no leases while so many nodes are missing that they could be a quorum without it"),
     MERGED_START(
             null, "when both sides of a split start a child and one start fails, the child of the other side stays"),
-    COMPARE_AND_SET(933, "a record changes only if it still has the revision that the writer has read"),
+    COMPARE_AND_SET(5704, "a record changes only if it still has the revision that the writer has read"),
     SAME_INCARNATION(
             962, "a child is claimed only if its record still has the incarnation that was found to have ended"),
     HOST_ALIVE(962, "a child is claimed only when its host is not a member any more"),
@@ -38,8 +38,8 @@ public enum Mitigation {
     LAPSE(null, "children that wait for a new lease continue when it comes"),
     BEFORE_IT_CAME(null, "a new node also waits for leases that were confirmed before it joined"),
     REFUSES_NEW(null, "a node that leaves refuses a child whose start was still being saved"),
-    MEMBER_RUNS(11, "the lease ends with the Hazelcast member"),
-    CONFIRMATION(19, "a change counts only when a quorum has confirmed the lease after it"),
+    MEMBER_RUNS(21, "the lease ends with the Hazelcast member"),
+    CONFIRMATION(2622, "a change counts only when a quorum has confirmed the lease after it"),
     CHECKPOINT_BACKUPS(141, "a checkpoint counts only when the backups have it"),
     CLUSTER_TIME(5, "records use the time of the cluster, not that of the machine"),
     AWAITS_THREAD(39, "a child that ignores its interruption starts elsewhere only when its thread has ended"),
@@ -51,12 +51,12 @@ public enum Mitigation {
     NO_WHILE_DROPPING(Mode.DATABASE, 490, "a node says no to the nodes that its proposal leaves out"),
     NEWCOMERS_NAMED(Mode.DATABASE, 156, "the nodes that a proposal adds must say yes too"),
     TOLERANCE_ENDS(Mode.DATABASE, 898, "the nodes stop when none has beaten within the tolerance"),
-    WAIT_AFTER_DROP(Mode.DATABASE, 3, "after a node was dropped, nothing starts until its lease has ended"),
+    WAIT_AFTER_DROP(Mode.DATABASE, 21, "after a node was dropped, nothing starts until its lease has ended"),
     WAIT_PASSED_ON(Mode.DATABASE, 44, "a change passes on the wait of its author"),
     STANDBY_WAITS(Mode.DATABASE, 238, "a standby waits for the whole tolerance"),
     SUCCESSOR_OF_DEAD(Mode.DATABASE, 249, "a successor waits less only if a listed node has ended"),
     INCARNATION_OF_TERM(Mode.DATABASE, 31, "the incarnations of a term are above those of all earlier terms"),
-    FENCED_SAVES(Mode.DATABASE, 3, "the store refuses the saves of a node that is not listed"),
+    FENCED_SAVES(Mode.DATABASE, 110, "the store refuses the saves of a node that is not listed"),
     COMPARISON(Mode.DATABASE, 19, "after a loss, a takeover or a merge, the records are compared with the store"),
     AGREED_CHECKPOINT(Mode.DATABASE, 37, "a checkpoint counts only when all listed nodes have agreed after it");
 
