@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.test.internal.node.NodeSetup;
 import io.github.distributedsupervisor.test.internal.node.RunningNode;
 import io.github.distributedsupervisor.test.internal.witness.Apart;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
+import io.github.distributedsupervisor.test.internal.witness.MemberLosses;
 import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public final class SupervisorCluster implements AutoCloseable {
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final MemoryDatabase database = new MemoryDatabase();
     private final LifeLog log = new LifeLog();
+    private final MemberLosses losses = new MemberLosses(log);
     private final TreeMap<Integer, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterNode> killed = new ArrayList<>();
     private final Set<Integer> paused = new TreeSet<>();
@@ -181,6 +183,7 @@ public final class SupervisorCluster implements AutoCloseable {
         }
         ClusterNode node = new ClusterNode(index, running, watch);
         nodes.put(index, node);
+        losses.watch(index, node.hazelcast().getCluster());
         return node;
     }
 

@@ -65,6 +65,14 @@ public final class LifeLog {
         aparts.add(new Apart(one, other, cause, clock.getAsLong(), null));
     }
 
+    /** Records that a node has removed another from its members. During a partition, they are on two sides then. */
+    public synchronized void removed(int node, int lost) {
+        aparts.stream()
+                .filter(apart -> apart.cause() == Apart.Cause.PARTITION && apart.until() == null)
+                .findFirst()
+                .ifPresent(first -> aparts.add(new Apart(node, lost, Apart.Cause.PARTITION, first.since(), null)));
+    }
+
     /** Records that all nodes form one cluster again, with one instance of each child. */
     public synchronized void reunited() {
         long now = clock.getAsLong();

@@ -76,6 +76,28 @@ class VerdictTest {
     }
 
     @Test
+    void nodesThatHazelcastSeparatesDuringAPartitionAreOnTwoSides() {
+        log.parted(0, 1, Apart.Cause.PARTITION);
+        log.parted(0, 2, Apart.Cause.PARTITION);
+        begin(1, 10, 1);
+        begin(2, 11, 2);
+        now.set(3 * SECOND);
+        log.removed(2, 1);
+
+        assertThat(log.violations(true)).isEmpty();
+        assertThat(log.violations(false)).hasSize(1);
+    }
+
+    @Test
+    void removalWithoutAPartitionExcusesNothing() {
+        log.removed(2, 1);
+        begin(1, 10, 1);
+        begin(2, 11, 2);
+
+        assertThat(log.violations(true)).hasSize(1);
+    }
+
+    @Test
     void overlapAfterHealIsViolation() {
         begin(1, 10, 0);
         log.parted(0, 1, Apart.Cause.PARTITION);
