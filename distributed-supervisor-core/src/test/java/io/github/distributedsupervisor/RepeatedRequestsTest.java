@@ -180,6 +180,8 @@ class RepeatedRequestsTest {
         CountDownLatch saving = new CountDownLatch(1);
         STORE.gate = saving;
         supervisor.callAsync(name, "crash");
+        // the store may also be busy with a child of another test
+        await().until(() -> supervisor.whereis(name).orElseThrow().incarnation() > incarnation);
         await().until(() -> STORE.blocked.get() > 0); // the store is saving its record
 
         CompletableFuture<NodeReply> stopped = send(new ChildRequest.Stop(name, null, incarnation));
