@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,12 +62,16 @@ class LateNewsTest {
         startOn(host);
         ChildRecord record = simulation.grid.record(NAME);
         ChildFailure failure = new ChildFailure(Instant.EPOCH, record.incarnation(), "node lost", "", "");
-        coordinator.registry().compareAndSet(record, record.suspected(1, failure, record.changedAt()));
+        CompletableFuture<?> suspected =
+                coordinator.registry().compareAndSet(record, record.suspected(1, failure, record.changedAt()));
         simulation.runFor(3 * Simulation.SWEEP);
 
-        host.host().changeIfRunning(NAME, own -> own.checkpointed(new byte[Long.BYTES]));
+        CompletableFuture<Boolean> changed =
+                host.host().changeIfRunning(NAME, own -> own.checkpointed(new byte[Long.BYTES]));
         simulation.runFor(Simulation.SWEEP);
 
+        assertThat(suspected).isCompleted();
+        assertThat(changed).isCompletedWithValue(false);
         assertThat(begun).hasSize(2);
     }
 

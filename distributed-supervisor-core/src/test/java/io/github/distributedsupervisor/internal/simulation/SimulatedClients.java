@@ -158,7 +158,6 @@ final class SimulatedClients {
         start(name, restart, () -> simulation.referee.started(name));
     }
 
-    /** @param then runs when the child exists, even if another request has started it */
     /** A permanent child without runs that prefers this node. */
     static StoredSpec pinned(String name, SimulatedNode node) {
         return new StoredSpec(
@@ -175,6 +174,7 @@ final class SimulatedClients {
                 false);
     }
 
+    /** @param then runs when the child exists, even if another request has started it */
     private void start(String name, Restart restart, Runnable then) {
         UUID id = new UUID(simulation.random.nextLong(), simulation.random.nextLong());
         boolean orGet = name.equals(IN_TURN);
