@@ -15,17 +15,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history that the real build of a release has written opens whole. */
 class ReleasedHistoryTest {
 
-    private static final Path FIXTURE =
-            Path.of("../distributed-supervisor-spring-boot-starter/src/test/resources/fixtures/f4f6c828/history.hex");
+    private static final Path FIXTURES =
+            Path.of("../distributed-supervisor-spring-boot-starter/src/test/resources/fixtures");
 
-    @Test
-    void eventsOpenWhole() throws IOException {
-        List<String> lines = Files.readAllLines(FIXTURE);
+    @ParameterizedTest
+    @ValueSource(strings = {"f4f6c828", "2260b4f0"})
+    void eventsOpenWhole(String release) throws IOException {
+        List<String> lines = Files.readAllLines(FIXTURES.resolve(release).resolve("history.hex"));
         List<HistoryEvent> events = lines.stream()
                 .map(line -> EventFormat.fromBytes(HexFormat.of().parseHex(line)))
                 .toList();

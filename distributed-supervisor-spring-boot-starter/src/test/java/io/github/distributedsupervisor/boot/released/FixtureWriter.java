@@ -43,34 +43,36 @@ final class FixtureWriter {
         return 21_000 + 10 * ThreadLocalRandom.current().nextInt(190);
     }
 
-    static ConfigurableApplicationContext start(String url, int port, String node) {
+    /** Starts a node that uses the database only as its store, unless the settings of a mode are given. */
+    static ConfigurableApplicationContext start(String url, int port, String node, String... mode) {
+        String[] addresses = {"distributed-supervisor.cluster.members=127.0.0.1:" + port};
         return new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.main.banner-mode=off")
+                .properties(mode.length == 0 ? addresses : mode)
                 .run(
                         "--spring.datasource.url=" + url,
                         "--spring.datasource.username=sa",
                         "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.node-name=" + node,
                         "--distributed-supervisor.cluster.port=" + port,
-                        "--distributed-supervisor.cluster.members=127.0.0.1:" + port,
                         "--distributed-supervisor.cluster.name=shop");
     }
 
     /** The rows are those that a killed process leaves behind, after another one has stopped normally. */
-    static void write(Path directory, Consumer<DistributedSupervisor> more) throws Exception {
+    static void write(Path directory, Consumer<DistributedSupervisor> more, String... mode) throws Exception {
         Files.createDirectories(directory);
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         String url = newDatabase();
         Shop.TillChild.version = 2;
-        try (ConfigurableApplicationContext node = start(url, somePort(), "node-b")) {
+        try (ConfigurableApplicationContext node = start(url, somePort(), "node-b", mode)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
             order(supervisor, "required", 1, spec(1).requiredNode("node-b"));
             supervisor.startChild(ChildSpec.of("till").name("till").passivateAfter(Duration.ofSeconds(1)));
             supervisor.call("till", 500L);
         }
         Shop.TillChild.version = 3;
-        try (ConfigurableApplicationContext node = start(url, somePort(), "node-a")) {
+        try (ConfigurableApplicationContext node = start(url, somePort(), "node-a", mode)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
             supervisor.call("till", 7L, Duration.ofMinutes(1));
             order(supervisor, "running", 2, spec(2).answers(UnsupportedOperationException.class));

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,14 +40,20 @@ class ReleasedRowsTest {
     private final int port = FixtureWriter.somePort();
 
     @ParameterizedTest
-    @ValueSource(strings = {"3d7459f", "f4f6c828"})
+    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0"})
     void rowsOpenWhole(String release) throws Exception {
         try (Connection connection = DriverManager.getConnection(url, "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
         }
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a")) {
+        boolean listed = release.equals("2260b4f0");
+        String[] mode = listed ? ClusterFixtureWriter.MODE : new String[0];
+        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a", mode)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
+            if (listed) {
+                replaceListedNode(supervisor);
+                checkAccounts(supervisor);
+            }
             checkConversion(node, supervisor);
             checkChildrenThatRan(supervisor);
             checkSleepers(supervisor);
@@ -59,11 +66,27 @@ class ReleasedRowsTest {
             assertThat(info(supervisor, "required").node()).isNull();
         }
         // what this build has written over them opens too
-        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-b")) {
+        try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-b", mode)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
             checkOrder(supervisor, "required", 1);
             checkOrder(supervisor, "running", 2);
         }
+    }
+
+    /** The list still names the process that wrote the rows. */
+    private static void replaceListedNode(DistributedSupervisor supervisor) {
+        NodeRole role = supervisor.operations().role().orElseThrow();
+        assertThat(role.kind()).isEqualTo(NodeRole.Kind.STANDBY);
+        assertThat(role.activeNodes()).singleElement().asString().startsWith("127.0.0.1:");
+        assertThat(supervisor.operations().acceptLostNodes()).isOne();
+        await().until(() -> supervisor.operations().role().orElseThrow().kind() == NodeRole.Kind.ACTIVE);
+    }
+
+    private static void checkAccounts(DistributedSupervisor supervisor) {
+        assertThat(info(supervisor, "durable-sleeping").status()).isEqualTo(ChildStatus.PASSIVE);
+        assertThat(supervisor.<Long>call("durable", 0L, PATIENCE)).isEqualTo(11);
+        assertThat(supervisor.<Long>call("durable-sleeping", 0L, PATIENCE)).isEqualTo(12);
+        assertThat(supervisor.<Long>call("declared", 0L, PATIENCE)).isEqualTo(13);
     }
 
     /** The values are checked afterwards, so they have passed through both formats. */
@@ -71,7 +94,7 @@ class ReleasedRowsTest {
         // only format 7 has the names of constants
         await().untilAsserted(() -> assertThat(node.getBean(JdbcTemplate.class)
                         .queryForList(
-                                "SELECT content FROM supervised_child WHERE child_type <> 'till' AND NOT removed",
+                                "SELECT content FROM supervised_child WHERE child_type NOT IN ('till', 'account') AND NOT removed",
                                 byte[].class))
                 .hasSizeGreaterThan(4)
                 .allSatisfy(row -> assertThat(new String(row, StandardCharsets.ISO_8859_1))

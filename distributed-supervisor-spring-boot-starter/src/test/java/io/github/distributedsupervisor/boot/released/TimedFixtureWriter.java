@@ -45,7 +45,7 @@ final class TimedFixtureWriter {
         FixtureWriter.write(Path.of(arguments[0]), TimedFixtureWriter::subscribe);
     }
 
-    private static void subscribe(DistributedSupervisor supervisor) {
+    static void subscribe(DistributedSupervisor supervisor) {
         ChildSpec spec = ChildSpec.of("subscription").args(Shop.arguments(7));
         FixtureWriter.order(supervisor, "timed", 7, spec.schedule("audit", AUDIT));
         supervisor.call("timed", TRIAL_ENDS);
