@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ class LateClaimTest {
     private final Registry registry = new Registry(
             new Registry.Place(claimant, TestCluster.MAPS, "late", 2, null, threads, Time.SYSTEM),
             threads,
-            threads,
+            new Timer(threads),
             () -> false);
 
     @AfterEach

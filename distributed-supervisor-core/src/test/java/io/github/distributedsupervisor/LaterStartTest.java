@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +64,7 @@ class LaterStartTest {
                 new Registry.Place(
                         cluster.nodes.get(0).hazelcast(), TestCluster.MAPS, "other", 1, store, saves::add, Time.SYSTEM),
                 Runnable::run,
-                withoutTimeouts,
+                new Timer(withoutTimeouts),
                 () -> false);
         StoredSpec spec = new StoredSpec("counter", "child", new byte[0], Restart.PERMANENT, Shutdown.infinity());
         try {

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -161,7 +162,7 @@ class RepeatedRequestsTest {
                         Runnable::run,
                         Time.SYSTEM),
                 Runnable::run,
-                new ScheduledThreadPoolExecutor(0),
+                new Timer(new ScheduledThreadPoolExecutor(0)),
                 () -> false);
         assertThat(answer(new ChildRequest.Start(spec, id))).isEqualTo(NodeReply.Status.FAILED);
         assertThat(registry.named(Set.of(name))).singleElement().matches(ChildRecord::onlyFailedToStart);

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -214,7 +215,7 @@ class SeveralNodesTest {
                             threads,
                             Time.SYSTEM),
                     threads,
-                    threads,
+                    new Timer(threads),
                     () -> false);
             ChildRecord record = registry.read(name).get(10, TimeUnit.SECONDS);
             StoredSpec spec = new StoredSpec(

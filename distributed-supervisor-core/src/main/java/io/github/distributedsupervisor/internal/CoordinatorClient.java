@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +103,8 @@ final class CoordinatorClient {
         CompletableFuture<NodeReply> answer =
                 coordinator.equals(directory.self()) ? send(coordinator, request) : remote.send(coordinator, request);
         long left = Math.max(1, deadline - Time.SYSTEM.millis());
-        answer.orTimeout(left, TimeUnit.MILLISECONDS)
+        threads.timer()
+                .limit(answer, left)
                 .whenCompleteAsync(
                         (reply, failure) -> {
                             if (reply != null && reply.status() != NodeReply.Status.RETRY) {
@@ -136,7 +136,7 @@ final class CoordinatorClient {
     /** Does not use the control thread, so that a request ends in time even when that thread hangs. */
     private void soon(Runnable step) {
         try {
-            threads.scheduler().execute(step);
+            threads.timer().execute(step);
         } catch (RejectedExecutionException e) {
             step.run(); // closed
         }
@@ -152,16 +152,12 @@ final class CoordinatorClient {
             result.completeExceptionally(tooLate(request.kind() + " of child '" + request.name() + "'", why));
             return;
         }
-        try {
-            threads.scheduler()
-                    .schedule(
-                            () -> attemptSafely(
-                                    this::send, request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
-                            pause,
-                            TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            result.completeExceptionally(closedFailure());
-        }
+        threads.timer()
+                .after(
+                        Duration.ofMillis(pause),
+                        () -> attemptSafely(
+                                this::send, request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
+                        () -> result.completeExceptionally(closedFailure()));
     }
 
     ChildUnavailableException tooLate(String request, @Nullable String why) {

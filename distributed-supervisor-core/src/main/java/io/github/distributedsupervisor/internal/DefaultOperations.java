@@ -404,7 +404,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {
         return Optional.ofNullable(DefaultSupervisor.join(
-                        coordinators.untilClosed(read).orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)))
+                        parts.threads().timer().limit(coordinators.untilClosed(read), patience.toMillis())))
                 .filter(ChildRecord::live);
     }
 }

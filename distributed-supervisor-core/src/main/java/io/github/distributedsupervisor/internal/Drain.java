@@ -8,10 +8,10 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ public final class Drain {
     private final Threads threads;
     private final Time time;
     private final Runnable wake;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private final Executor blocking;
     private volatile boolean refused;
 
@@ -112,7 +112,8 @@ public final class Drain {
      * the others have stopped counting this node.
      */
     private CompletableFuture<Boolean> refuseNew(Duration timeout) {
-        return threads.within(timeout.toMillis(), CompletableFuture.runAsync(host::refuseNew, threads.control()))
+        return threads.timer()
+                .within(timeout.toMillis(), CompletableFuture.runAsync(host::refuseNew, threads.control()))
                 .thenApplyAsync(
                         refused -> {
                             if (!refused) {
@@ -126,7 +127,8 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> announce(NodeState state) {
-        return threads.within(ANNOUNCE_MILLIS, directory.become(state)) // after that, the next exchange tells them
+        return threads.timer()
+                .within(ANNOUNCE_MILLIS, directory.become(state)) // after that, the next exchange tells them
                 .whenCompleteAsync((known, failure) -> wake.run(), thread);
     }
 
@@ -219,6 +221,6 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> after(long millis) {
-        return threads.within(millis, new CompletableFuture<>());
+        return threads.timer().within(millis, new CompletableFuture<>());
     }
 }

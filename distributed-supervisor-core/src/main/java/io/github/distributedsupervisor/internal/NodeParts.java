@@ -37,10 +37,10 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
@@ -62,7 +62,7 @@ public class NodeParts {
     public final RequestHandler requests;
     public final ChildQueries queries;
     public final Auditor auditor;
-    final ScheduledExecutorService leaseThread;
+    final Timer leaseThread;
     private final NodeContext context;
 
     /**
@@ -187,6 +187,6 @@ public class NodeParts {
     }
 
     private CompletableFuture<Boolean> become(NodeState state) {
-        return context.threads().within(SOON_MILLIS, context.directory().become(state));
+        return context.threads().timer().within(SOON_MILLIS, context.directory().become(state));
     }
 }

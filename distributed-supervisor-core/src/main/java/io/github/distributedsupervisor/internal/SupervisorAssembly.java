@@ -134,7 +134,7 @@ public final class SupervisorAssembly {
         Registry registry = new Registry(
                 new Registry.Place(hazelcast, maps, name, settings.backupCount(), store, threads.store(), time),
                 threads.control(),
-                threads.scheduler(),
+                threads.timer(),
                 closed::get);
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
@@ -151,7 +151,7 @@ public final class SupervisorAssembly {
                         guard,
                         types.known()),
                 time);
-        transport.sendsBatchesTo(directory::readsBatches, threads.scheduler());
+        transport.sendsBatchesTo(directory::readsBatches, threads.timer());
         if (recorder != null) {
             recorder.recordsNodesWhere(node -> {
                 Set<String> others = directory.view().readyNodes();
@@ -161,11 +161,11 @@ public final class SupervisorAssembly {
             nodeEvents.onChange(recorder::joined, node -> recorder.left(node, guard.heardMillis(node.id())));
         }
         watch.attach(threads.control());
-        watch.attach(threads.scheduler());
+        watch.attach(threads.timer());
         Observing observing = plan.observer() == null ? null : new Observing(name, plan.observer());
         ProcessServices services = new ProcessServices(
                 watch.hold(threads.children()),
-                threads.scheduler(),
+                threads.timer(),
                 codec,
                 limits,
                 time,
@@ -268,7 +268,7 @@ public final class SupervisorAssembly {
                         maps,
                         plan.name(),
                         plan.settings().backupCount(),
-                        threads.scheduler(),
+                        threads.timer(),
                         closed::get)
                 : null;
         return new NodeEvents(events, plan.nodeMonitoring(), claims);
@@ -293,7 +293,7 @@ public final class SupervisorAssembly {
                     }
                 },
                 time,
-                threads.scheduler(),
+                threads.timer(),
                 new Channels.Capacity(
                         settings.mailboxCapacity(), settings.maxInFlight(), new SharedSpace(settings.messageMemory())));
         directory.onEmptied(channels::avoid);

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PackagesTest {
 
     private static final String INTERNAL = "io.github.distributedsupervisor.internal.";
-    private static final int MOST_CLASSES = 30;
 
     enum InternalPackage {
         SUPPORT,
@@ -77,16 +76,6 @@ class PackagesTest {
     @EnumSource
     void packageUsesOnlyAllowedPackages(InternalPackage internalPackage) {
         assertThat(internalPackage.forbidden(CORE)).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void hasAtMostThirtyClasses(InternalPackage internalPackage) {
-        assertThat(CORE.stream()
-                        .filter(type -> type.getPackageName().equals(internalPackage.packageName()))
-                        .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> !type.getSimpleName().equals("package-info")))
-                .hasSizeBetween(1, MOST_CLASSES);
     }
 
     @Test

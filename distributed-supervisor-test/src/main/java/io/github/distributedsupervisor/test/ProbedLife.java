@@ -95,7 +95,7 @@ final class ProbedLife implements Records, InstanceMaker {
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec);
         ProcessServices services = new ProcessServices(
                 thread,
-                time,
+                time.timer(),
                 codec,
                 SizeLimits.NONE,
                 time,

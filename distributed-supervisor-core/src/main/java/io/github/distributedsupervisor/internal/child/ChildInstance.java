@@ -76,7 +76,7 @@ final class ChildInstance {
         CurrentChild current = CurrentChild.enter(name, List.of());
         try {
             child = make();
-            durable = DurableAnswers.of(this, maker.factory(), services.codec());
+            durable = DurableAnswers.of(this, maker.factory(), services.codec(), services.timer());
             if (state != null && child instanceof Stateful<?> stateful) {
                 restore(CapturedState.of(state), stateful);
             }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.stream.Stream;
@@ -66,7 +65,7 @@ public final class ChildProcess implements RunningChild {
         this.incarnation = incarnation;
         this.mailbox = mailbox;
         this.services = services;
-        this.timers = new ChildTimers(services.scheduler(), this::wake);
+        this.timers = new ChildTimers(services.timer(), this::wake);
         this.instance = new ChildInstance(this, new ProcessContext(this, services, timers), maker, services);
     }
 
@@ -489,11 +488,11 @@ public final class ChildProcess implements RunningChild {
      *
      * @return the timers, to be cancelled when the method has returned
      */
-    List<Future<?>> limit(Shutdown limits, Runnable interruption, Runnable giveUp) {
+    List<Timer.Task> limit(Shutdown limits, Runnable interruption, Runnable giveUp) {
         return switch (limits.mode()) {
             case INFINITY -> List.of();
             case TIMEOUT -> {
-                List<Future<?>> timers = new CopyOnWriteArrayList<>();
+                List<Timer.Task> timers = new CopyOnWriteArrayList<>();
                 timers.add(after(limits.timeout(), () -> {
                     interruption.run();
                     timers.add(after(limits.timeout(), giveUp));
@@ -507,12 +506,7 @@ public final class ChildProcess implements RunningChild {
         };
     }
 
-    private Future<?> after(Duration delay, Runnable action) {
-        try {
-            return services.scheduler().schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            action.run(); // the supervisor is closed, so there is no time left
-            return CompletableFuture.completedFuture(null);
-        }
+    private Timer.Task after(Duration delay, Runnable action) {
+        return services.timer().after(delay, action, action); // a closed supervisor has no time left
     }
 }

@@ -1,15 +1,13 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,28 +15,28 @@ import org.jspecify.annotations.Nullable;
 /** The timers of one incarnation. The scheduler fires them, but their actions run on the child's thread. */
 final class ChildTimers {
 
-    private final ScheduledExecutorService scheduler;
+    private final Timer timer;
     private final Runnable wake;
 
     // created on first use, because most children have no timers
-    private volatile @Nullable Queue<Timer> due;
-    private volatile Set<Timer> active = Collections.emptySet();
+    private volatile @Nullable Queue<Entry> due;
+    private volatile Set<Entry> active = Collections.emptySet();
 
     private volatile boolean closed;
 
-    ChildTimers(ScheduledExecutorService scheduler, Runnable wake) {
-        this.scheduler = scheduler;
+    ChildTimers(Timer timer, Runnable wake) {
+        this.timer = timer;
         this.wake = wake;
     }
 
-    private final class Timer implements ChildContext.Timer {
+    private final class Entry implements ChildContext.Timer {
         private final Runnable action;
         private final boolean repeating;
         private final AtomicBoolean waiting = new AtomicBoolean();
         private volatile boolean cancelled;
-        private volatile @Nullable Future<?> future;
+        private volatile Timer.@Nullable Task future;
 
-        Timer(Runnable action, boolean repeating) {
+        Entry(Runnable action, boolean repeating) {
             this.action = action;
             this.repeating = repeating;
         }
@@ -64,51 +62,48 @@ final class ChildTimers {
         public void cancel() {
             cancelled = true;
             active.remove(this);
-            Future<?> scheduled = future;
+            Timer.Task scheduled = future;
             if (scheduled != null) {
-                scheduled.cancel(false);
+                scheduled.cancel();
             }
         }
     }
 
     ChildContext.Timer once(Duration delay, Runnable action) {
-        Timer timer = new Timer(action, false);
-        return register(timer, () -> scheduler.schedule(timer::fire, delay.toNanos(), TimeUnit.NANOSECONDS));
+        Entry entry = new Entry(action, false);
+        return register(entry, () -> timer.after(delay, entry::fire, entry::cancel));
     }
 
     /** Runs an action as soon as the child is free. */
     void now(Runnable action) {
         if (!closed) {
-            new Timer(action, false).fire();
+            new Entry(action, false).fire();
         }
     }
 
     ChildContext.Timer repeatedly(Duration initialDelay, Duration period, Runnable action) {
-        Timer timer = new Timer(action, true);
-        return register(
-                timer,
-                () -> scheduler.scheduleAtFixedRate(
-                        timer::fire, initialDelay.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS));
+        Entry entry = new Entry(action, true);
+        return register(entry, () -> timer.atFixedRate(initialDelay, period, entry::fire));
     }
 
-    private Timer register(Timer timer, Supplier<Future<?>> schedule) {
+    private Entry register(Entry entry, Supplier<Timer.Task> schedule) {
         dueQueue(); // also creates the set
-        active.add(timer); // first, because it can fire at once
+        active.add(entry); // first, because it can fire at once
         try {
-            timer.future = schedule.get();
+            entry.future = schedule.get();
         } catch (RuntimeException e) {
-            active.remove(timer);
+            active.remove(entry);
             throw e;
         }
-        if (closed || timer.cancelled) {
-            timer.cancel();
+        if (closed || entry.cancelled) {
+            entry.cancel();
         }
-        return timer;
+        return entry;
     }
 
     /** Creates both collections if they do not exist. */
-    private synchronized Queue<Timer> dueQueue() {
-        Queue<Timer> queue = due;
+    private synchronized Queue<Entry> dueQueue() {
+        Queue<Entry> queue = due;
         if (queue == null) {
             active = ConcurrentHashMap.newKeySet();
             queue = new ConcurrentLinkedQueue<>();
@@ -122,21 +117,21 @@ final class ChildTimers {
     }
 
     boolean anyDue() {
-        Queue<Timer> queue = due;
+        Queue<Entry> queue = due;
         return queue != null && !queue.isEmpty();
     }
 
     /** Runs the next timer that is due, on the child's thread. */
     void runNext() {
-        Timer timer = dueQueue().poll();
-        if (timer != null) {
-            timer.run();
+        Entry entry = dueQueue().poll();
+        if (entry != null) {
+            entry.run();
         }
     }
 
     void close() {
         closed = true;
-        active.forEach(Timer::cancel);
+        active.forEach(Entry::cancel);
         if (anyDue()) {
             dueQueue().clear();
         }

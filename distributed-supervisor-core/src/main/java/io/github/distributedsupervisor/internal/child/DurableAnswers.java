@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.StateWrites;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.concurrent.CompletableFuture;
@@ -28,22 +29,25 @@ final class DurableAnswers {
     private final ChildInstance instance;
     private final Stateful<?> child;
     private final MessageCodec codec;
+    private final Timer timer;
     private final StateWrites writes = new StateWrites(this::commit);
 
-    private DurableAnswers(ChildInstance instance, Stateful<?> child, MessageCodec codec) {
+    private DurableAnswers(ChildInstance instance, Stateful<?> child, MessageCodec codec, Timer timer) {
         this.instance = instance;
         this.child = child;
         this.codec = codec;
+        this.timer = timer;
     }
 
     /** Null when the child is not durable. */
-    static @Nullable DurableAnswers of(ChildInstance instance, @Nullable ChildFactory factory, MessageCodec codec) {
+    static @Nullable DurableAnswers of(
+            ChildInstance instance, @Nullable ChildFactory factory, MessageCodec codec, Timer timer) {
         Child child = instance.child();
         if (!isDurable(factory == null ? child.getClass() : factory.classOf(child))) {
             return null;
         }
         if (child instanceof Stateful<?> stateful) {
-            return new DurableAnswers(instance, stateful, codec);
+            return new DurableAnswers(instance, stateful, codec, timer);
         }
         throw new IllegalStateException(
                 "child '" + instance.process().name() + "' is @Durable, but has no state; implement Stateful");
@@ -58,9 +62,9 @@ final class DurableAnswers {
 
     private CompletableFuture<Checkpoint> commit(byte[] state) {
         try {
-            return instance.owner()
-                    .commit(instance.process(), state)
-                    .orTimeout(ChildInstance.CHECKPOINT_SECONDS, TimeUnit.SECONDS);
+            return timer.limit(
+                    instance.owner().commit(instance.process(), state),
+                    TimeUnit.SECONDS.toMillis(ChildInstance.CHECKPOINT_SECONDS));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e); // the supervisor is closed
         }

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A method of a child with a time limit. It either returns in time or is abandoned. Thread-safe. */
@@ -10,7 +10,7 @@ final class LimitedMethod {
 
     private final ChildProcess process;
     private final AtomicBoolean over = new AtomicBoolean();
-    private volatile List<Future<?>> timers = List.of();
+    private volatile List<Timer.Task> timers = List.of();
 
     LimitedMethod(ChildProcess process) {
         this.process = process;
@@ -25,7 +25,7 @@ final class LimitedMethod {
 
     /** Cancels the timers. Otherwise they would keep the child and its arguments in memory until they fire. */
     private void cancelTimers() {
-        timers.forEach(timer -> timer.cancel(false));
+        timers.forEach(timer -> timer.cancel());
     }
 
     boolean isOver() {

@@ -6,9 +6,9 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The services that the running children of a node share.
  *
  * @param executor runs children
- * @param scheduler fires timers and deadlines
+ * @param timer fires timers and deadlines
  * @param codec decodes messages, encodes answers and states
  * @param limits the largest size of messages, answers and states
  * @param time the clock
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProcessServices(
         Executor executor,
-        ScheduledExecutorService scheduler,
+        Timer timer,
         MessageCodec codec,
         SizeLimits limits,
         Time time,

@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -73,8 +73,8 @@ final class StopOrder implements Runnable {
      * Cancels the timers when the stop is done. Otherwise they would keep the child and its arguments in memory until
      * they fire.
      */
-    void cancelWhenDone(List<Future<?>> timers) {
-        result.whenCompleteAsync((stopped, failure) -> timers.forEach(timer -> timer.cancel(false)), Runnable::run);
+    void cancelWhenDone(List<Timer.Task> timers) {
+        result.whenCompleteAsync((stopped, failure) -> timers.forEach(timer -> timer.cancel()), Runnable::run);
     }
 
     private void abandon() {

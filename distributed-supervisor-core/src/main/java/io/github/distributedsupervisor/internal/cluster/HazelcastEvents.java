@@ -13,8 +13,6 @@ import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.PartitionListeners;
 import io.github.distributedsupervisor.internal.transport.PartitionRepair;
 import java.util.UUID;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +62,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     @Override
     public void memberAdded(MembershipEvent event) {
-        after(0, context.directory()::askNewMembers);
+        context.threads().timer().after(0, context.directory()::askNewMembers);
         wake.run();
     }
 
@@ -78,7 +76,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     }
 
     private void hastenRepair(int steps) {
-        after(REPAIR_STEP_MILLIS, () -> {
+        context.threads().timer().after(REPAIR_STEP_MILLIS, () -> {
             if (steps > 0 && repair.resumeMigrations()) {
                 hastenRepair(steps - 1);
             }
@@ -88,21 +86,15 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     @Override
     public void partitionLost(PartitionLostEvent event) {
         if (context.registry().losesRecordsWith(event.getLostBackupCount()) && lostPartitions.getAndIncrement() == 0) {
-            after(
-                    GATHER_MILLIS,
-                    () -> LOG.error(
-                            "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
-                                    + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
-                                    + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
-                            lostPartitions.getAndSet(0)));
-        }
-    }
-
-    private void after(long millis, Runnable action) {
-        try {
-            context.threads().scheduler().schedule(action, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return; // the supervisor is closed
+            context.threads()
+                    .timer()
+                    .after(
+                            GATHER_MILLIS,
+                            () -> LOG.error(
+                                    "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
+                                            + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
+                                            + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
+                                    lostPartitions.getAndSet(0)));
         }
     }
 

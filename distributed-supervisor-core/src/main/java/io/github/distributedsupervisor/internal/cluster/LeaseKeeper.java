@@ -2,11 +2,10 @@ package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -35,7 +34,7 @@ public final class LeaseKeeper {
     private final GracePeriod gracePeriod;
     private final Runnable onLost;
     private final Runnable onHeld;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
     private final Object lock = new Object();
     /** Guarded by the lock. */
@@ -63,7 +62,7 @@ public final class LeaseKeeper {
             Runnable stop, Runnable letRun, BooleanSupplier areGone, BooleanSupplier areStopped, Runnable reconcile) {}
 
     /** @param thread used only by this class and the relay */
-    public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, ScheduledExecutorService thread) {
+    public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, Timer thread) {
         this.lease = context.guard().lease();
         this.time = lease.time();
         this.periodMillis = Math.max(1, lease.length().toMillis() / ROUNDS_PER_LEASE);
@@ -77,7 +76,7 @@ public final class LeaseKeeper {
     /** Begins to ask for a lease. Completes when this node has its first one, or should not wait for it any longer. */
     public CompletableFuture<?> start(boolean takesChildren) {
         started = true;
-        thread.scheduleWithFixedDelay(this::turn, 0, periodMillis, TimeUnit.MILLISECONDS);
+        thread.repeat(0, periodMillis, this::turn);
         return policy.start(takesChildren, first);
     }
 
@@ -171,7 +170,7 @@ public final class LeaseKeeper {
         try {
             long wait = isEagerAfterRound() ? EAGER_MILLIS : lease.leftMillis();
             if (wait < periodMillis && !soon) { // to notice the end of the lease at once
-                thread.schedule(this::eagerTurn, wait, TimeUnit.MILLISECONDS);
+                thread.after(wait, this::eagerTurn);
                 soon = true;
             }
         } catch (Throwable e) {

@@ -67,7 +67,7 @@ public abstract class LeasePolicy {
 
     /** Called when this node joins. Completes with the first lease, or when it may take long. Any thread. */
     protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
-        return context.threads().within(SOON_MILLIS, firstLease);
+        return context.threads().timer().within(SOON_MILLIS, firstLease);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
@@ -14,8 +15,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -37,7 +36,7 @@ public final class LeaseRelay {
     private final Authority guard;
     private final int directNodes;
     private final long gatherMillis;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     /** The requests for the next bulletin, by their senders. Guarded by this object. */
     private final Map<String, Waiting> waiting = new HashMap<>();
 
@@ -49,7 +48,7 @@ public final class LeaseRelay {
     private record Waiting(UUID digest, Consumer<NodeReply> replyTo) {}
 
     /** @param thread the thread of the {@link LeaseKeeper} */
-    public LeaseRelay(NodeContext context, ScheduledExecutorService thread) {
+    public LeaseRelay(NodeContext context, Timer thread) {
         this.directory = context.directory();
         this.transport = context.transport();
         this.guard = context.guard();
@@ -117,7 +116,7 @@ public final class LeaseRelay {
         Waiting earlier;
         synchronized (this) {
             if (waiting.isEmpty()) {
-                thread.schedule(this::sendBulletin, gatherMillis, TimeUnit.MILLISECONDS);
+                thread.after(gatherMillis, this::sendBulletin);
             }
             earlier = waiting.put(sender.node(), new Waiting(request.digest(), replyTo));
         }

@@ -5,8 +5,6 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -16,12 +14,11 @@ public record PeerRequests(Transport transport, Threads threads) {
     /** Sends a request and returns the answer. The future fails when the answer takes too long. */
     public CompletableFuture<NodeReply> answer(String node, NodeRequest request, long mostMillis) {
         CompletableFuture<NodeReply> answer = transport.control(node, request);
-        Future<?> limit = threads.scheduler()
-                .schedule(
-                        () -> answer.completeExceptionally(new TimeoutException("no answer of node " + node)),
+        threads.timer()
+                .unlessDone(
+                        answer,
                         mostMillis,
-                        TimeUnit.MILLISECONDS);
-        answer.whenCompleteAsync((reply, failure) -> limit.cancel(false), Runnable::run);
+                        () -> answer.completeExceptionally(new TimeoutException("no answer of node " + node)));
         return answer;
     }
 

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.support.ControlThread;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +33,12 @@ public final class Arrivals {
         }
         List<Consumer<@Nullable String>> own = new ArrayList<>(List.of(then));
         waiting.put(name, own);
-        Future<?> limit = threads.after(mostMillis, () -> {
+        Timer.Task limit = threads.control().after(mostMillis, () -> {
             if (waiting.remove(name, own)) {
                 own.forEach(each -> each.accept(null));
             }
         });
-        own.add(node -> limit.cancel(false));
+        own.add(node -> limit.cancel());
     }
 
     /** Any thread. */

@@ -9,14 +9,13 @@ import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.support.Window;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ public final class Assignments {
     private final Arrivals arrivals;
     private final Window window;
     private boolean asksForClearance;
-    private Future<?> askAgain = CompletableFuture.completedFuture(true);
+    private Timer.Task askAgain = () -> {};
 
     public Assignments(NodeContext context, Host host, Claims claims, Checks checks, Arrivals arrivals) {
         this.context = context;
@@ -70,8 +69,8 @@ public final class Assignments {
             takeover.ask(Map.of(), view, answer -> {
                 asksForClearance = false;
                 if (!answer.agreed()) {
-                    askAgain.cancel(false);
-                    askAgain = context.threads().after(answer.againMillis(), checks::look);
+                    askAgain.cancel();
+                    askAgain = context.threads().control().after(answer.againMillis(), checks::look);
                 }
             });
             asksForClearance = true;

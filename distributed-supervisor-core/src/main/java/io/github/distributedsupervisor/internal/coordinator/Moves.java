@@ -102,7 +102,8 @@ public final class Moves {
         }
         if (!begun) {
             begun = true;
-            var unused = context.threads()
+            context.threads()
+                    .control()
                     .after(host.coldStart().asked(context.time().millis()), this::open);
         }
         AtomicBoolean waited = new AtomicBoolean();

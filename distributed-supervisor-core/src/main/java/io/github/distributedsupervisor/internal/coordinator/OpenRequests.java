@@ -84,7 +84,8 @@ public final class OpenRequests {
         }
         CompletableFuture<?>[] all = answers.toArray(CompletableFuture<?>[]::new);
         CompletableFuture.anyOf(all)
-                .thenComposeAsync(first -> threads.within(BATCH_MILLIS, CompletableFuture.allOf(all)), Runnable::run)
+                .thenComposeAsync(
+                        first -> threads.timer().within(BATCH_MILLIS, CompletableFuture.allOf(all)), Runnable::run)
                 .whenCompleteAsync(
                         (inTime, failure) -> replyTo.accept(NodeReply.many(answers.stream()
                                 .map(answer -> answer.getNow(NodeReply.RETRY))

@@ -2,14 +2,12 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -19,14 +17,14 @@ final class PassReads {
     static final long READ_MILLIS = 2_000;
 
     private final Executor readers;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private final Consumer<Runnable> step;
 
     /**
      * @param thread the thread of the loop
      * @param step continues the pass after a read, and ends it if the read has failed
      */
-    PassReads(NodeContext context, ScheduledExecutorService thread, Consumer<Runnable> step) {
+    PassReads(NodeContext context, Timer thread, Consumer<Runnable> step) {
         this.readers = context.threads().readers();
         this.thread = thread;
         this.step = step;
@@ -51,10 +49,10 @@ final class PassReads {
                     new TimeoutException("Hazelcast did not answer within " + READ_MILLIS + " ms"));
             reading.cancel(true);
         };
-        Future<?> limit = thread.schedule(giveUp, READ_MILLIS, TimeUnit.MILLISECONDS);
+        Timer.Task limit = thread.after(READ_MILLIS, giveUp);
         answer.whenCompleteAsync(
                 (records, failure) -> step.accept(() -> {
-                    limit.cancel(false);
+                    limit.cancel();
                     if (records == null) {
                         throw new IllegalStateException("cannot read the records", failure);
                     }

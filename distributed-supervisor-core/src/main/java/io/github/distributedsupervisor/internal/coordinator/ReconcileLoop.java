@@ -10,11 +10,10 @@ import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -54,7 +53,7 @@ public final class ReconcileLoop {
     private final Checks checks;
     private final long sweepMillis;
     private final Time time;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private final OverdueClaims overdueClaims;
     private final PassReads reads;
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -115,7 +114,7 @@ public final class ReconcileLoop {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::sweep, 0, sweepMillis, TimeUnit.MILLISECONDS);
+        thread.repeat(0, sweepMillis, this::sweep);
     }
 
     /** Starts a pass soon. Any thread. */
@@ -127,7 +126,7 @@ public final class ReconcileLoop {
 
     /** Waits for a moment before the pass, because a migration causes one event for each partition. */
     private void passSoon() {
-        thread.schedule(this::pass, GATHER_MILLIS, TimeUnit.MILLISECONDS);
+        thread.after(GATHER_MILLIS, this::pass);
     }
 
     public void close() {
@@ -357,7 +356,7 @@ public final class ReconcileLoop {
     private void againAfter(long millis) {
         long due = time.millis() + millis;
         if (due < plannedMillis) {
-            thread.schedule(() -> againIfPlanned(due), millis, TimeUnit.MILLISECONDS);
+            thread.after(millis, () -> againIfPlanned(due));
             plannedMillis = due;
         }
     }

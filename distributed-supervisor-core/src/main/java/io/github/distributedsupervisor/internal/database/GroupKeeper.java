@@ -12,13 +12,12 @@ import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,7 +44,7 @@ final class GroupKeeper {
     private final Successors successors;
     private final ListChanges changes;
     private final StandbyWatch watch = new StandbyWatch();
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private final Executor database;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final CompletableFuture<Boolean> unlisted = new CompletableFuture<>();
@@ -90,7 +89,7 @@ final class GroupKeeper {
             works = takesChildren;
             guard.wants(true, takesChildren);
             started = true;
-            thread.scheduleWithFixedDelay(this::turn, 0, periodMillis, TimeUnit.MILLISECONDS);
+            thread.repeat(0, periodMillis, this::turn);
         });
     }
 

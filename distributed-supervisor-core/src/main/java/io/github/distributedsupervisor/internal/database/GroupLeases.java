@@ -105,6 +105,7 @@ final class GroupLeases extends LeasePolicy {
     protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
         group.start(takesChildren);
         return context.threads()
+                .timer()
                 .within(LEASES_TO_JOIN * lease.length().toMillis(), guard.roles.settled)
                 .whenCompleteAsync((inTime, failure) -> guard.roles.settled.complete(true), Runnable::run);
     }

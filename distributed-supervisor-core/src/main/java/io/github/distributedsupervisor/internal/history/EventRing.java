@@ -4,6 +4,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.ringbuffer.OverflowPolicy;
 import com.hazelcast.ringbuffer.ReadResultSet;
 import com.hazelcast.ringbuffer.Ringbuffer;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,14 +27,14 @@ final class EventRing {
     /** The largest number of events that Hazelcast reads or writes at once. */
     static final int BATCH = 1_000;
 
-    private static final long ANSWER_SECONDS = 30;
+    private static final long ANSWER_MILLIS = 30_000;
 
     private final Ringbuffer<Object> ring;
     private final int mostWaiting;
     /** Hazelcast refuses to read more events at once than the ring holds. */
     private final int batchSize;
 
-    private final Executor writer;
+    private final Timer writer;
     private final Executor reader;
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
     private boolean writing;
@@ -44,7 +44,7 @@ final class EventRing {
      * @param writer handles the result of each write
      * @param reader decodes the events that were read
      */
-    EventRing(Ringbuffer<Object> ring, int mostWaiting, Executor writer, Executor reader) {
+    EventRing(Ringbuffer<Object> ring, int mostWaiting, Timer writer, Executor reader) {
         this.ring = ring;
         this.mostWaiting = mostWaiting;
         this.batchSize = (int) Math.min(BATCH, ring.capacity());
@@ -137,7 +137,7 @@ final class EventRing {
         }
     }
 
-    private static <T> CompletableFuture<T> answerOf(Supplier<CompletionStage<T>> request) {
+    private <T> CompletableFuture<T> answerOf(Supplier<CompletionStage<T>> request) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         try {
             request.get()
@@ -153,6 +153,6 @@ final class EventRing {
         } catch (RuntimeException e) {
             answer.completeExceptionally(e); // Hazelcast has stopped
         }
-        return answer.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS);
+        return writer.limit(answer, ANSWER_MILLIS);
     }
 }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.HistoryEvent.Kind;
@@ -23,9 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,7 +45,7 @@ public final class FlightRecorder implements SupervisorListener {
     private final String node;
     private final Time time;
     private final Threads threads;
-    private final ScheduledExecutorService scheduler;
+    private final Timer timer;
     private final List<EventRing> groups = new ArrayList<>();
     private final EventRing latest;
     private final RecentRuns runs = new RecentRuns();
@@ -73,7 +71,7 @@ public final class FlightRecorder implements SupervisorListener {
         this.node = node;
         this.time = time;
         this.threads = threads;
-        this.scheduler = threads.scheduler();
+        this.timer = threads.timer();
         int backups = Math.min(1, backupCount);
         int capacity = Math.max(1, size / GROUPS);
         configure(hazelcast.getConfig(), supervisor + ".history.*", capacity, backups);
@@ -86,7 +84,7 @@ public final class FlightRecorder implements SupervisorListener {
     }
 
     private static EventRing ring(HazelcastInstance hazelcast, String name, int capacity, Threads threads) {
-        return new EventRing(hazelcast.getRingbuffer(name), capacity, threads.scheduler(), threads.queries());
+        return new EventRing(hazelcast.getRingbuffer(name), capacity, threads.timer(), threads.queries());
     }
 
     /** Configures a ringbuffer. The size on the first node of the cluster counts, because it cannot change later. */
@@ -193,7 +191,7 @@ public final class FlightRecorder implements SupervisorListener {
      */
     public void left(SupervisorNode down, long heardMillis) {
         loss = new Loss(down.name(), heardMillis, time.millis());
-        scheduler.execute(
+        timer.execute(
                 () -> { // the caller may hold a lock
                     if (recordsNode.test(down.id())) {
                         tell(down, Kind.NODE_DOWN);
@@ -240,11 +238,7 @@ public final class FlightRecorder implements SupervisorListener {
 
     private void writeSoon() {
         if (!writesSoon.getAndSet(true)) {
-            try {
-                scheduler.schedule(this::write, WRITE_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                write(); // closed
-            }
+            timer.after(Duration.ofMillis(WRITE_MILLIS), this::write, this::write);
         }
     }
 
@@ -278,7 +272,7 @@ public final class FlightRecorder implements SupervisorListener {
      * thread.
      */
     public void tell(Consumer<HistoryEvent> listener) {
-        ScheduledExecutorService thread = threads.ownThread("history");
+        Timer thread = threads.ownThread("history");
         thread.execute(new LatestEvents(latest, listener, thread));
     }
 }

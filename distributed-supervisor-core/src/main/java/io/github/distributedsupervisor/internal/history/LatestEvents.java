@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.internal.history;
 
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,10 +24,10 @@ final class LatestEvents implements Runnable {
 
     private final EventRing ring;
     private final Consumer<HistoryEvent> listener;
-    private final ScheduledExecutorService thread;
+    private final Timer thread;
     private @Nullable Set<HistoryEvent> known;
 
-    LatestEvents(EventRing ring, Consumer<HistoryEvent> listener, ScheduledExecutorService thread) {
+    LatestEvents(EventRing ring, Consumer<HistoryEvent> listener, Timer thread) {
         this.ring = ring;
         this.listener = listener;
         this.thread = thread;
@@ -40,7 +39,7 @@ final class LatestEvents implements Runnable {
     }
 
     private void compare(@Nullable List<HistoryEvent> events, @Nullable Throwable failure) {
-        thread.schedule(this, PAUSE_MILLIS, TimeUnit.MILLISECONDS); // runs after the listener has handled these
+        thread.after(PAUSE_MILLIS, this); // runs after the listener has handled these
         if (events == null) {
             LOG.debug("the latest events cannot be read", failure);
             return;

@@ -179,7 +179,7 @@ public final class ChildStops {
                 release(child.name, 0, target, false, replyTo);
             }
         });
-        threads.after(handoffTimeout.toMillis(), () -> {
+        threads.control().after(handoffTimeout.toMillis(), () -> {
             if (answered.compareAndSet(false, true)) {
                 replyTo.accept(NodeReply.RETRY);
             }

@@ -77,7 +77,7 @@ final class ConfirmedChanges {
                 () -> {
                     host.dueRuns.setAlarm(child);
                     if (demand.store() && !child.stored) {
-                        threads.after(STORE_RETRY_MILLIS, () -> {
+                        threads.control().after(STORE_RETRY_MILLIS, () -> {
                             if (!written.isDone()) {
                                 write(process, change, demand, written);
                             }

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +88,7 @@ final class CrashRestarts {
         if (delayMillis == 0) {
             start.run();
         } else {
-            threads.scheduler().schedule(start, delayMillis, TimeUnit.MILLISECONDS);
+            threads.timer().after(delayMillis, start);
         }
     }
 }

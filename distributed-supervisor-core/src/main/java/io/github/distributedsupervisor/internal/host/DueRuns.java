@@ -9,10 +9,10 @@ import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.TreeSet;
-import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +40,7 @@ final class DueRuns {
     private final long awakeMillis;
     private final TreeSet<Alarm> alarms =
             new TreeSet<>(Comparator.comparingLong(Alarm::at).thenComparing(alarm -> alarm.child().name));
-    private @Nullable Future<?> timer;
+    private Timer.@Nullable Task timer;
     /** When the timer rings, by the monotonic clock. */
     private long timerAt;
 
@@ -93,11 +93,11 @@ final class DueRuns {
             return;
         }
         if (timer != null) {
-            timer.cancel(false);
+            timer.cancel();
             timer = null;
         }
         timerAt = at;
-        timer = threads.after(at - time.millis(), () -> {
+        timer = threads.control().after(at - time.millis(), () -> {
             timer = null;
             runDue();
         });

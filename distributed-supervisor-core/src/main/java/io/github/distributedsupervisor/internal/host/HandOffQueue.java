@@ -34,7 +34,7 @@ public final class HandOffQueue {
     public void limitFor(long millis) {
         threads.control().execute(() -> {
             limited = true;
-            threads.after(millis, () -> {
+            threads.control().after(millis, () -> {
                 limited = false;
                 window.open();
             });

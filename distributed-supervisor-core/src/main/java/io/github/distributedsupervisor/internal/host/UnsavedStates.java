@@ -138,7 +138,7 @@ public final class UnsavedStates {
     private void settleAgain() {
         if (!again && !kept.isEmpty()) {
             again = true;
-            context.threads().after(AGAIN_MILLIS, () -> {
+            context.threads().control().after(AGAIN_MILLIS, () -> {
                 again = false;
                 settle();
             });

@@ -7,15 +7,13 @@ import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +42,7 @@ public final class Channels {
     final Whereabouts whereabouts;
     final Wire wire;
     final Time time;
-    private final ScheduledExecutorService scheduler;
+    private final Timer timer;
     private final Capacity capacity;
     private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile boolean closed;
@@ -64,24 +62,19 @@ public final class Channels {
     }
 
     public Channels(
-            Supplier<String> self,
-            Whereabouts whereabouts,
-            Wire wire,
-            Time time,
-            ScheduledExecutorService scheduler,
-            Capacity capacity) {
+            Supplier<String> self, Whereabouts whereabouts, Wire wire, Time time, Timer timer, Capacity capacity) {
         this.self = self;
         this.whereabouts = whereabouts;
         this.wire = wire;
         this.time = time;
-        this.scheduler = scheduler;
+        this.timer = timer;
         this.capacity = capacity;
     }
 
     /** Starts to remove idle channels. */
     public void start() {
 
-        scheduler.scheduleWithFixedDelay(this::retireIdle, RETIRE_MILLIS, RETIRE_MILLIS, TimeUnit.MILLISECONDS);
+        timer.repeat(RETIRE_MILLIS, RETIRE_MILLIS, this::retireIdle);
     }
 
     /** Sends a message after all earlier ones to the same child. */
@@ -188,11 +181,7 @@ public final class Channels {
             action.run();
             return;
         }
-        try {
-            scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            // the supervisor is closed, and all waiting messages fail
-        }
+        timer.after(millis, action);
     }
 
     /**

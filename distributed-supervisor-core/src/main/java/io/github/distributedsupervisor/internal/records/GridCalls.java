@@ -2,16 +2,14 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -29,18 +27,18 @@ final class GridCalls<V> {
     private final IMap<String, V> map;
     private final MapAccess access;
     private final Executor executor;
-    private final ScheduledExecutorService scheduler;
+    private final Timer timer;
     private final Set<CompletableFuture<?>> changes = ConcurrentHashMap.newKeySet();
 
     /**
      * @param executor handles answers
-     * @param scheduler schedules timeouts and retries
+     * @param timer schedules timeouts and retries
      */
-    GridCalls(IMap<String, V> map, MapAccess access, Executor executor, ScheduledExecutorService scheduler) {
+    GridCalls(IMap<String, V> map, MapAccess access, Executor executor, Timer timer) {
         this.access = access;
         this.map = map;
         this.executor = executor;
-        this.scheduler = scheduler;
+        this.timer = timer;
     }
 
     /** Reads a value. It may be of any type, because anyone who can reach the cluster can store any value. */
@@ -68,10 +66,10 @@ final class GridCalls<V> {
             Supplier<CompletionStage<MapAccess.Answer>> action,
             BiConsumer<@Nullable T, @Nullable Throwable> handler) {
         CompletableFuture<MapAccess.Answer> answer = start(action);
-        Future<?> timeout = afterMillis(timeoutMillis, () -> giveUp(answer));
+        Timer.Task timeout = afterMillis(timeoutMillis, () -> giveUp(answer));
         answer.whenCompleteAsync(
                 (value, failure) -> {
-                    timeout.cancel(false);
+                    timeout.cancel();
                     T result = null;
                     Throwable problem = failure;
                     if (failure == null) {
@@ -134,12 +132,7 @@ final class GridCalls<V> {
         afterMillis(RETRY_MILLIS, action);
     }
 
-    private Future<?> afterMillis(long millis, Runnable action) {
-        try {
-            return scheduler.schedule(() -> executor.execute(action), millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            executor.execute(action); // the supervisor is closed, so the action runs now
-            return CompletableFuture.failedFuture(e);
-        }
+    private Timer.Task afterMillis(long millis, Runnable action) {
+        return timer.on(executor).after(Duration.ofMillis(millis), action, () -> executor.execute(action));
     }
 }

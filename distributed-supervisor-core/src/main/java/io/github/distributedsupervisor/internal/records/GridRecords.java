@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.records;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -19,17 +19,13 @@ final class GridRecords {
 
     /**
      * @param executor completes futures
-     * @param scheduler schedules retries
+     * @param timer schedules retries
      * @param stopped when true, failed reads are no longer repeated
      */
     GridRecords(
-            IMap<String, RecordValue> map,
-            MapAccess access,
-            Executor executor,
-            ScheduledExecutorService scheduler,
-            BooleanSupplier stopped) {
+            IMap<String, RecordValue> map, MapAccess access, Executor executor, Timer timer, BooleanSupplier stopped) {
         this.executor = executor;
-        this.calls = new GridCalls<>(map, access, executor, scheduler);
+        this.calls = new GridCalls<>(map, access, executor, timer);
         this.stopped = stopped;
     }
 

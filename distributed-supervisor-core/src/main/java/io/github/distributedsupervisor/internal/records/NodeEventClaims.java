@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ public final class NodeEventClaims {
     private final BooleanSupplier stopped;
 
     /**
-     * @param scheduler runs the calls of the grid
+     * @param timer runs the calls of the grid
      * @param stopped when true, claims without an answer are no longer repeated
      */
     public NodeEventClaims(
@@ -33,14 +33,14 @@ public final class NodeEventClaims {
             MapAccess access,
             String supervisor,
             int backupCount,
-            ScheduledExecutorService scheduler,
+            Timer timer,
             BooleanSupplier stopped) {
         String mapName = supervisor + ".node-events";
         Config config = hazelcast.getConfig();
         if (!config.findMapConfig(mapName).getName().equals(mapName)) {
             config.addMapConfig(new MapConfig(mapName).setBackupCount(backupCount));
         }
-        this.calls = new GridCalls<>(hazelcast.getMap(mapName), access, Runnable::run, scheduler);
+        this.calls = new GridCalls<>(hazelcast.getMap(mapName), access, Runnable::run, timer);
         this.stopped = stopped;
     }
 

@@ -9,6 +9,7 @@ import com.hazelcast.query.Predicates;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Instant;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -77,10 +77,10 @@ public class Registry implements Records {
 
     /**
      * @param executor completes futures
-     * @param scheduler schedules retries
+     * @param timer schedules retries
      * @param stopped when true, failed reads are no longer repeated
      */
-    public Registry(Place place, Executor executor, ScheduledExecutorService scheduler, BooleanSupplier stopped) {
+    public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
         HazelcastInstance hazelcast = place.hazelcast();
         ChildStore store = place.store();
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), store != null);
@@ -90,12 +90,12 @@ public class Registry implements Records {
         this.all = new ManyRecords(map, partitions);
         this.stored = store == null
                 ? null
-                : new StoreClient(store, all::whole, node, place.storeThreads(), scheduler, place.time());
+                : new StoreClient(store, all::whole, node, place.storeThreads(), timer, place.time());
         this.savesAhead = record -> store instanceof FencedStore
                 && record.hostedBy(
                         hazelcast.getCluster().getLocalMember().getUuid().toString());
         this.executor = executor;
-        this.grid = new GridRecords(map, place.access(), executor, scheduler, stopped);
+        this.grid = new GridRecords(map, place.access(), executor, timer, stopped);
         this.changes = RegistryMap.changes(hazelcast);
     }
 

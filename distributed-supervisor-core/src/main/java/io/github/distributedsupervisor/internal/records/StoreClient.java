@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.records.UnsavedRecords.Waiter;
 import io.github.distributedsupervisor.internal.store.StoreCalls;
 import io.github.distributedsupervisor.internal.store.StoreProbe;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -61,19 +60,19 @@ final class StoreClient {
      * @param grid reads the whole record of a name when an outline is to be saved; blocks
      * @param node this node, for log and error messages
      * @param threads run the calls of the store
-     * @param scheduler schedules retries
+     * @param timer schedules retries
      */
     StoreClient(
             ChildStore store,
             Function<String, @Nullable ChildRecord> grid,
             String node,
             Executor threads,
-            ScheduledExecutorService scheduler,
+            Timer timer,
             Time time) {
         this.grid = grid;
         this.node = node;
         this.time = time;
-        this.calls = new StoreCalls(store, threads, scheduler);
+        this.calls = new StoreCalls(store, threads, timer);
         this.unsaved = new UnsavedRecords(time, store instanceof BatchStore batches && batches.savesTogether());
         this.probe = new StoreProbe(node, calls, time, new StoreProbe.Listener() {
             @Override
@@ -102,7 +101,7 @@ final class StoreClient {
      */
     CompletableFuture<Boolean> save(ChildRecord record) {
         CompletableFuture<Boolean> saved = add(record, false);
-        calls.unlessDone(saved, PATIENCE_MILLIS, () -> saved.complete(false));
+        calls.timer().unlessDone(saved, PATIENCE_MILLIS, () -> saved.complete(false));
         return saved;
     }
 
@@ -115,7 +114,8 @@ final class StoreClient {
         if (isUnavailable()) { // perhaps it answers again
             probe.ask().whenCompleteAsync((noAnswer, never) -> refuse(record, saved, noAnswer), Runnable::run);
         }
-        calls.unlessDone(saved, SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
+        calls.timer()
+                .unlessDone(saved, SAVE_MILLIS, () -> refuse(record, saved, new TimeoutException("not saved in time")));
         return saved;
     }
 
@@ -163,15 +163,15 @@ final class StoreClient {
     private void saveReady() {
         for (Attempt attempt = begin(); attempt != null; attempt = begin()) {
             Attempt begun = attempt;
-            Future<?> check = calls.later(PATIENCE_MILLIS, () -> {
+            Timer.Task check = calls.timer().after(PATIENCE_MILLIS, () -> {
                 if (unsaved.isUnderWay(begun)) {
                     probe.ask();
                 }
             });
-            Future<?> slow = unsaved.sharesCalls() ? calls.later(SLOW_MILLIS, () -> overtake(begun)) : check;
+            Timer.Task slow = unsaved.sharesCalls() ? calls.timer().after(SLOW_MILLIS, () -> overtake(begun)) : check;
             calls.<Boolean>call(SAVE_MILLIS, store -> write(store, begun.records), (written, failure) -> {
-                check.cancel(false);
-                slow.cancel(false);
+                check.cancel();
+                slow.cancel();
                 ended(begun, Boolean.TRUE.equals(written), failure);
             });
         }
@@ -240,7 +240,7 @@ final class StoreClient {
             LOG.warn("{}; this is repeated until the record is saved", problem);
         }
         answer(refusal.waiters(), failure);
-        calls.later(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
+        calls.timer().after(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
             unsaved.retry(taken);
             saveReady();
         });

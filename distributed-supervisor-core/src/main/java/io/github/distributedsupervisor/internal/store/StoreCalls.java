@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.store;
 
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,7 +30,7 @@ public final class StoreCalls {
 
     private final ChildStore store;
     private final Executor threads;
-    private final ScheduledExecutorService scheduler;
+    private final Timer timer;
     private final AtomicInteger underWay = new AtomicInteger();
     /**
      * The call that the current thread runs next. If the handler of a result starts another call, that call runs on the
@@ -42,12 +40,12 @@ public final class StoreCalls {
 
     /**
      * @param threads run the calls; when all of them are busy, further calls fail at once
-     * @param scheduler ends the wait for calls that hang, and interrupts them
+     * @param timer ends the wait for calls that hang, and interrupts them
      */
-    public StoreCalls(ChildStore store, Executor threads, ScheduledExecutorService scheduler) {
+    public StoreCalls(ChildStore store, Executor threads, Timer timer) {
         this.store = store;
         this.threads = threads;
-        this.scheduler = scheduler;
+        this.timer = timer;
     }
 
     /**
@@ -72,7 +70,7 @@ public final class StoreCalls {
         result.whenCompleteAsync(
                 (value, failure) -> {
                     if (failure instanceof TimeoutException) {
-                        later(INTERRUPT_MILLIS, () -> task.cancel(true));
+                        timer.after(INTERRUPT_MILLIS, () -> task.cancel(true));
                         then.accept(null, new TimeoutException("no answer within " + limitMillis + " ms"));
                     } else {
                         then.accept(value, failure);
@@ -82,26 +80,11 @@ public final class StoreCalls {
         underWay.incrementAndGet();
         try {
             execute(task);
-            unlessDone(result, limitMillis, () -> result.completeExceptionally(new TimeoutException()));
+            timer.unlessDone(result, limitMillis, () -> result.completeExceptionally(new TimeoutException()));
         } catch (RejectedExecutionException | OutOfMemoryError e) { // the error means that no thread can be created
             underWay.decrementAndGet();
             result.completeExceptionally(
                     new IllegalStateException("all threads for the store are waiting for earlier calls", e));
-        }
-    }
-
-    /** Runs an action if a future is not complete after some time. Does nothing when the supervisor is closed. */
-    public void unlessDone(CompletableFuture<?> future, long millis, Runnable action) {
-        Future<?> limit = later(millis, action);
-        future.whenCompleteAsync((value, failure) -> limit.cancel(false), Runnable::run);
-    }
-
-    /** The action keeps its record in memory until it has run or is cancelled. */
-    public Future<?> later(long millis, Runnable action) {
-        try {
-            return scheduler.schedule(action, millis, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(e); // closed
         }
     }
 
@@ -137,5 +120,9 @@ public final class StoreCalls {
         } finally {
             next.remove();
         }
+    }
+
+    public Timer timer() {
+        return timer;
     }
 }

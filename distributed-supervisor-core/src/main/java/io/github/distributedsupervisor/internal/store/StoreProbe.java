@@ -127,9 +127,8 @@ public final class StoreProbe {
         return outage != null && since < askAgainMillis(calls.underWay()) - ASK_AGAIN_MILLIS;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // it is never cancelled
     private void askAgainLater() {
-        calls.later(ASK_AGAIN_MILLIS, this::askAgain);
+        calls.timer().after(ASK_AGAIN_MILLIS, this::askAgain);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the listener gets the result

@@ -11,7 +11,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -51,6 +50,8 @@ public final class ThreadPools implements Threads {
     private final ForkJoinPool callbacks;
     private final ThreadPoolExecutor store;
     private final ScheduledThreadPoolExecutor scheduler;
+    private final Timer timer;
+    private final Timer controlTimer;
     private final ThreadPoolExecutor queries;
     private final ThreadPoolExecutor audits;
     private final ThreadPoolExecutor placement;
@@ -86,6 +87,8 @@ public final class ThreadPools implements Threads {
         this.store = new ThreadPoolExecutor(
                 0, STORE_THREADS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), named("store"));
         this.scheduler = new ScheduledThreadPoolExecutor(1, named("timer"));
+        this.timer = new Timer(scheduler);
+        this.controlTimer = timer.on(controlTasks());
         this.queries = oneThread(named("query"));
         this.audits = oneThread(named("audit"));
         this.readers = Executors.newCachedThreadPool(named("reader"));
@@ -133,11 +136,11 @@ public final class ThreadPools implements Threads {
     }
 
     @Override
-    public ScheduledExecutorService ownThread(String role) {
+    public Timer ownThread(String role) {
         ScheduledThreadPoolExecutor thread =
                 new ScheduledThreadPoolExecutor(1, named(role), new ThreadPoolExecutor.DiscardPolicy());
         own.add(thread);
-        return thread;
+        return new Timer(thread);
     }
 
     /** Creates named daemon threads. */
@@ -151,7 +154,11 @@ public final class ThreadPools implements Threads {
     }
 
     @Override
-    public Executor control() {
+    public Timer control() {
+        return controlTimer;
+    }
+
+    private Executor controlTasks() {
         return task -> {
             try {
                 control.execute(() -> {
@@ -233,8 +240,8 @@ public final class ThreadPools implements Threads {
     }
 
     @Override
-    public ScheduledExecutorService scheduler() {
-        return scheduler;
+    public Timer timer() {
+        return timer;
     }
 
     @Override
@@ -262,7 +269,7 @@ public final class ThreadPools implements Threads {
         if (unused.getAsBoolean()) {
             close();
         } else {
-            scheduler.schedule(() -> closeWhen(unused), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            timer.after(CLOSE_CHECK_MILLIS, () -> closeWhen(unused));
         }
     }
 

@@ -111,7 +111,7 @@ public final class Window {
             backedUp = anyWaits();
             if (backedUp && !ticking) {
                 ticking = true;
-                var unused = threads.after(slowMillis / 2, this::tick);
+                var unused = threads.control().after(slowMillis / 2, this::tick);
             }
         }
     }

@@ -25,6 +25,7 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.List;
 import java.util.Set;
@@ -32,9 +33,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +60,7 @@ public final class HazelcastTransport implements Transport {
     private final ConcurrentMap<String, Outbox> outboxes = new ConcurrentHashMap<>();
     private volatile @Nullable Batching batching;
 
-    private record Batching(Predicate<String> readsBatches, ScheduledExecutorService timer) {}
+    private record Batching(Predicate<String> readsBatches, Timer timer) {}
 
     public HazelcastTransport(HazelcastInstance hazelcast, String supervisor, MessageCodec codec, SizeLimits limits) {
         this.nodeEngine = Util.getNodeEngine(hazelcast);
@@ -77,7 +75,7 @@ public final class HazelcastTransport implements Transport {
      * Sends batches to the nodes that have announced that they read them. The first batch may overtake single messages;
      * the mailbox then refuses what comes too early, and its channel sends that again.
      */
-    public void sendsBatchesTo(Predicate<String> readsBatches, ScheduledExecutorService timer) {
+    public void sendsBatchesTo(Predicate<String> readsBatches, Timer timer) {
         batching = new Batching(readsBatches, timer);
     }
 
@@ -140,9 +138,9 @@ public final class HazelcastTransport implements Transport {
     private final class LineTo implements Outbox.Line {
 
         private final String node;
-        private final ScheduledExecutorService timer;
+        private final Timer timer;
 
-        LineTo(String node, ScheduledExecutorService timer) {
+        LineTo(String node, Timer timer) {
             this.timer = timer;
             this.node = node;
         }
@@ -176,11 +174,7 @@ public final class HazelcastTransport implements Transport {
 
         @Override
         public void later(long millis, Runnable action) {
-            try {
-                timer.schedule(action, millis, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the supervisor is closed, and its channels have ended their messages", e);
-            }
+            timer.after(millis, action);
         }
     }
 

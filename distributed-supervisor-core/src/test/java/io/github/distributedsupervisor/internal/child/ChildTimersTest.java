@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -21,7 +22,7 @@ class ChildTimersTest {
         }
     };
 
-    private final ChildTimers timers = new ChildTimers(eager, () -> {});
+    private final ChildTimers timers = new ChildTimers(new Timer(eager), () -> {});
 
     @AfterEach
     void stop() {

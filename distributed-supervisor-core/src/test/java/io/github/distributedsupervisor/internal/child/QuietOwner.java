@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +65,7 @@ public class QuietOwner implements ProcessOwner {
             BooleanSupplier permit) {
         return new ProcessServices(
                 executor,
-                scheduler,
+                new Timer(scheduler),
                 new PlainCodec(),
                 SizeLimits.NONE,
                 Time.SYSTEM,

@@ -4,13 +4,11 @@ import static io.github.distributedsupervisor.internal.host.HandOffQueue.AT_A_TI
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.support.ControlThread;
+import io.github.distributedsupervisor.internal.support.RecordedTimers;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -63,18 +61,12 @@ class HandOffQueueTest implements ControlThread {
     }
 
     @Override
-    public Executor control() {
-        return Runnable::run;
+    public Timer control() {
+        return RecordedTimers.to((millis, action) -> timers.add(action));
     }
 
     @Override
-    public ScheduledExecutorService scheduler() {
+    public Timer timer() {
         throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Future<?> after(long millis, Runnable action) {
-        timers.add(action);
-        return new CompletableFuture<>();
     }
 }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
 
     Channels channels(int perChild, int inAll) {
         Channels.Capacity capacity = new Channels.Capacity(perChild, inAll, SharedSpace.ENDLESS);
-        Channels made = new Channels(() -> "me", this, this, time, time, capacity);
+        Channels made = new Channels(() -> "me", this, this, time, new Timer(time), capacity);
         made.start();
         return made;
     }

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,12 @@ final class SimulatedTraffic implements Channels.Wire, Whereabouts {
     private final Random random;
     private final HandDrivenTime time = new HandDrivenTime(0);
     private final Channels channels = new Channels(
-            () -> SELF, this, this, time, time, new Channels.Capacity(CAPACITY, CAPACITY, SharedSpace.ENDLESS));
+            () -> SELF,
+            this,
+            this,
+            time,
+            new Timer(time),
+            new Channels.Capacity(CAPACITY, CAPACITY, SharedSpace.ENDLESS));
     private final Map<String, SimulatedMailbox> mailboxes = new HashMap<>();
     private final List<Carried> underWay = new ArrayList<>();
     private final List<Runnable> replies = new ArrayList<>();

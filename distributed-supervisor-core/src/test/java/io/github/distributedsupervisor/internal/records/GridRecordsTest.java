@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.Partition;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.lang.reflect.Proxy;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +28,8 @@ class GridRecordsTest {
     void unansweredReadFailsAsClosedOnceStopped() {
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try {
-            GridRecords records =
-                    new GridRecords(mapWithoutAnswers(), new PlainMapAccess(), Runnable::run, scheduler, () -> true);
+            GridRecords records = new GridRecords(
+                    mapWithoutAnswers(), new PlainMapAccess(), Runnable::run, new Timer(scheduler), () -> true);
 
             assertThatThrownBy(() -> records.readUntilAnswered("child").get(10, TimeUnit.SECONDS))
                     .cause()
@@ -55,7 +56,7 @@ class GridRecordsTest {
                     }),
                     new PlainMapAccess(),
                     Runnable::run,
-                    scheduler,
+                    new Timer(scheduler),
                     () -> false);
             CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Registry.Condition.NONE);
 
@@ -81,8 +82,8 @@ class GridRecordsTest {
             await().until(() ->
                     partition.getOwner() != null && first.getPartitionService().isClusterSafe());
             HazelcastInstance backup = partition.getOwner().localMember() ? second : first;
-            GridRecords records =
-                    new GridRecords(first.getMap("records"), TestCluster.MAPS, Runnable::run, scheduler, () -> false);
+            GridRecords records = new GridRecords(
+                    first.getMap("records"), TestCluster.MAPS, Runnable::run, new Timer(scheduler), () -> false);
             TestCluster.block(backup, partition.getPartitionId(), end);
 
             Outcome outcome =

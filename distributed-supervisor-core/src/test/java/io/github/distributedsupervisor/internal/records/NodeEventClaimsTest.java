@@ -9,6 +9,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.github.distributedsupervisor.TestCluster;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ class NodeEventClaimsTest {
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         hazelcast = Hazelcast.newHazelcastInstance(config);
-        claims = new NodeEventClaims(hazelcast, TestCluster.MAPS, "claims", 1, SCHEDULER, () -> false);
+        claims = new NodeEventClaims(hazelcast, TestCluster.MAPS, "claims", 1, new Timer(SCHEDULER), () -> false);
         map = hazelcast.getMap("claims.node-events");
     }
 

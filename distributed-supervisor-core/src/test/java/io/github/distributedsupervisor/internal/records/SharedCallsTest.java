@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.group.BatchStore;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class SharedCallsTest {
     private final StoreClient client;
 
     SharedCallsTest() {
-        client = new StoreClient(new Picky(), name -> null, "node", calls::add, scheduler, Time.SYSTEM);
+        client = new StoreClient(new Picky(), name -> null, "node", calls::add, new Timer(scheduler), Time.SYSTEM);
     }
 
     /** Refuses the name "bad". */

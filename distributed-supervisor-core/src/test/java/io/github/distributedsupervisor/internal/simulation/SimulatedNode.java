@@ -438,7 +438,9 @@ final class SimulatedNode {
         if (database == null) {
             end.run();
         } else {
-            threads.within(lease.toMillis(), parts.keeper.policy.retire(true)).thenRunAsync(end, Runnable::run);
+            threads.timer()
+                    .within(lease.toMillis(), parts.keeper.policy.retire(true))
+                    .thenRunAsync(end, Runnable::run);
         }
     }
 

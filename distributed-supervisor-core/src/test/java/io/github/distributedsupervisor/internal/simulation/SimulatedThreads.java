@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of a simulated process, in virtual time. */
@@ -25,9 +25,9 @@ final class SimulatedThreads implements Threads {
     SimulatedThreads(SimulatedNode node, Simulation simulation) {
         this.node = node;
         this.simulation = simulation;
-        this.control = ownThread("control");
-        this.timer = ownThread("timer");
-        this.others = ownThread("others");
+        this.control = newThread("control");
+        this.timer = newThread("timer");
+        this.others = newThread("others");
     }
 
     /** How often the passes of this process have read records. */
@@ -53,8 +53,8 @@ final class SimulatedThreads implements Threads {
     }
 
     @Override
-    public Executor control() {
-        return control;
+    public Timer control() {
+        return timer().on(control);
     }
 
     @Override
@@ -63,12 +63,16 @@ final class SimulatedThreads implements Threads {
     }
 
     @Override
-    public ScheduledExecutorService scheduler() {
-        return timer;
+    public Timer timer() {
+        return new Timer(timer);
     }
 
     @Override
-    public SimulatedThread ownThread(String role) {
+    public Timer ownThread(String role) {
+        return new Timer(newThread(role));
+    }
+
+    private SimulatedThread newThread(String role) {
         SimulatedThread thread = new SimulatedThread(node, simulation);
         all.add(thread);
         byRole.put(role, thread);

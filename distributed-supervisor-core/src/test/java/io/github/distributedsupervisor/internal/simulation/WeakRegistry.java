@@ -26,7 +26,7 @@ final class WeakRegistry extends Registry {
                         node.storeCalls(),
                         node.time()),
                 threads.control(),
-                threads.scheduler(),
+                threads.timer(),
                 node::over);
         this.node = node;
         this.simulation = simulation;

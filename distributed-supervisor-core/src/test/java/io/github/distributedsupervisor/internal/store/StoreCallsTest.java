@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.MemoryStore;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -18,7 +19,7 @@ class StoreCallsTest {
         };
         ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
         try {
-            StoreCalls calls = new StoreCalls(new MemoryStore(), noThreads, scheduler);
+            StoreCalls calls = new StoreCalls(new MemoryStore(), noThreads, new Timer(scheduler));
             CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
             calls.call(1_000, store -> true, (found, problem) -> failure.complete(problem));

@@ -6,10 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,18 +79,12 @@ class WindowTest implements ControlThread {
     }
 
     @Override
-    public Executor control() {
-        return Runnable::run;
+    public Timer control() {
+        return RecordedTimers.to((millis, action) -> timers.add(action));
     }
 
     @Override
-    public ScheduledExecutorService scheduler() {
+    public Timer timer() {
         throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Future<?> after(long millis, Runnable action) {
-        timers.add(action);
-        return new CompletableFuture<>();
     }
 }

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +45,7 @@ class BatchTransportTest {
     @BeforeEach
     void attach() {
         assertThat(here.getCluster().getMembers()).hasSize(2);
-        sender.sendsBatchesTo(node -> readsBatches.get(), timer);
+        sender.sendsBatchesTo(node -> readsBatches.get(), new Timer(timer));
         new HazelcastTransport(there, "s", new PlainCodec(), new SizeLimits(100, 100)).attach(new Receiver() {
             @Override
             public void deliver(Envelope envelope, Consumer<Reply> replyTo) {

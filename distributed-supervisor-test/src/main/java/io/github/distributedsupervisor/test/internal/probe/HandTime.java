@@ -2,13 +2,12 @@ package io.github.distributedsupervisor.test.internal.probe;
 
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Delayed;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -83,16 +82,16 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
 
     /** Runs each task at once, because a child waits for them when it saves a checkpoint. */
     @Override
-    public Executor control() {
-        return task -> {
+    public Timer control() {
+        return timer().on(task -> {
             control.execute(task);
             control.runAll();
-        };
+        });
     }
 
     @Override
-    public ScheduledExecutorService scheduler() {
-        return this;
+    public Timer timer() {
+        return new Timer(this);
     }
 
     @Override
