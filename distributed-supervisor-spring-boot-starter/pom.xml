@@ -204,6 +204,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
@@ -341,6 +346,7 @@
                 <!-- Drivers, named by their URLs. -->
                 <dep>com.h2database:h2</dep>
                 <dep>org.postgresql:postgresql</dep>
+                <dep>com.mysql:mysql-connector-j</dep>
                 <dep>org.mariadb.jdbc:mariadb-java-client</dep>
                 <!-- Needed by javac only, see above. -->
                 <dep>com.fasterxml.jackson.core:jackson-annotations</dep>

@@ -50,6 +50,8 @@ spec:
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: SPRING_PROFILES_ACTIVE # lets the sample use a database, and create its tables
               value: database
+            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
+              value: readinessState,supervisorReadiness
             - name: DISTRIBUTEDSUPERVISOR_STORE_TYPE
               value: jdbc
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
@@ -86,7 +88,7 @@ spec:
               port: http
             periodSeconds: 2
             failureThreshold: 60
-          readinessProbe: # a standby is ready, or an update to another version of Hazelcast would never begin
+          readinessProbe: # fails while this pod has not joined active pods that it could join
             httpGet:
               path: /actuator/health/readiness
               port: http

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.spi.ChildFactory;

@@ -121,6 +121,14 @@ public interface SupervisorListener {
     default void nodeTerminating(SupervisorNode node, String reason, Map<String, ChildStatus> children) {}
 
     /**
+     * The database has lost changes that it had confirmed, for example because a backup was restored while the nodes ran.
+     * The nodes write back the records that they hold. Called only with the JDBC store, on each node that notices it.
+     *
+     * @param problem what has shown it and what to do, as a text for operators
+     */
+    default void storeWentBack(String problem) {}
+
+    /**
      * This node has another kind of role. Called only when the database decides which nodes run children.
      *
      * @param role the new role

@@ -221,4 +221,16 @@ class DurableTest {
         assertThatThrownBy(() -> cluster.first().startChild(Stateless.class))
                 .hasMessageContaining("implement Stateful");
     }
+
+    @Test
+    void slowSaveIsAwaitedAndNotRepeated() {
+        account.call("add");
+        long before = revision();
+        store.saveTime = Duration.ofSeconds(2);
+
+        assertThat(account.<Long>call("add")).isEqualTo(2);
+
+        assertThat(revision()).isEqualTo(before + 1);
+        store.saveTime = Duration.ZERO;
+    }
 }

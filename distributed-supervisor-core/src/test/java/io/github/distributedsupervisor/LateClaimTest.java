@@ -8,9 +8,9 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,10 +34,7 @@ class LateClaimTest {
     private final HazelcastInstance other = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final HazelcastInstance lost = Hazelcast.newHazelcastInstance(TestCluster.config(clusterName));
     private final Registry registry = new Registry(
-            new Registry.Place(claimant, TestCluster.MAPS, "late", 2, null, threads, Time.SYSTEM),
-            threads,
-            new Timer(threads),
-            () -> false);
+            new Registry.Place(claimant, TestCluster.MAPS, "late", 2, false), threads, new Timer(threads), () -> false);
 
     @AfterEach
     void stop() {
@@ -49,7 +46,7 @@ class LateClaimTest {
     @Test
     void lateClaimIsRefusedAfterMemberLoss() throws Exception {
         await().until(() -> claimant.getPartitionService().isClusterSafe());
-        Registry.Condition all = members();
+        Records.Condition all = members();
         List<ChildRecord> created = new ArrayList<>();
         for (HazelcastInstance owner : List.of(claimant, other)) {
             String name = TestCluster.nameWhere("child-", each -> owns(owner, each));
@@ -82,7 +79,7 @@ class LateClaimTest {
     @Test
     void claimIsRefusedWhileHostIsMember() throws Exception {
         String host = lost.getCluster().getLocalMember().getUuid().toString();
-        Registry.Condition hostIsGone = new Registry.Condition(Set.of(), Set.of(host));
+        Records.Condition hostIsGone = new Records.Condition(Set.of(), Set.of(host));
         ChildRecord record =
                 registry.create(null, recordOf("ann"), members()).get().current();
 
@@ -103,10 +100,10 @@ class LateClaimTest {
         return member.getCluster().getLocalMember().equals(owner);
     }
 
-    private Registry.Condition members() {
+    private Records.Condition members() {
         Set<String> members = claimant.getCluster().getMembers().stream()
                 .map(member -> member.getUuid().toString())
                 .collect(Collectors.toSet());
-        return new Registry.Condition(members, Set.of());
+        return new Records.Condition(members, Set.of());
     }
 }

@@ -7,8 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.store.MapRecords;
+import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Queue;
@@ -60,12 +63,14 @@ class LaterStartTest {
                 return super.schedule(task, 1, TimeUnit.DAYS);
             }
         };
-        Registry registry = new Registry(
-                new Registry.Place(
-                        cluster.nodes.get(0).hazelcast(), TestCluster.MAPS, "other", 1, store, saves::add, Time.SYSTEM),
+        Registry map = new Registry(
+                new Registry.Place(cluster.nodes.get(0).hazelcast(), TestCluster.MAPS, "other", 1, true),
                 Runnable::run,
                 new Timer(withoutTimeouts),
                 () -> false);
+        StoreSync.Setup setup =
+                new StoreSync.Setup(store, saves::add, new Timer(withoutTimeouts), Time.SYSTEM, problem -> {});
+        Records registry = new MapRecords(map, new StoreSync(map, setup), Runnable::run);
         StoredSpec spec = new StoredSpec("counter", "child", new byte[0], Restart.PERMANENT, Shutdown.infinity());
         try {
             ChildRecord created = stored(

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class MemoryStore implements ChildStore {
     final AtomicInteger blocked = new AtomicInteger();
     public volatile boolean failing;
     volatile boolean unreadable;
+    volatile Duration saveTime = Duration.ZERO;
     /** {@code load} fails when this name is requested, alone or with others. */
     volatile @Nullable String unloadable;
 
@@ -72,6 +74,7 @@ public final class MemoryStore implements ChildStore {
     public void save(StoredChild child) {
         enter();
         waitForGate();
+        LockSupport.parkNanos(saveTime.toNanos());
         if (child.name().equals(refused)) {
             throw new IllegalStateException("too long for its column");
         }

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
@@ -153,14 +152,7 @@ class RepeatedRequestsTest {
         String name = TestCluster.nameWhere("failed-", supervisor::isMine);
         StoredSpec spec = new StoredSpec("counter", name, new byte[] {-1}, Restart.PERMANENT, Shutdown.infinity());
         Registry registry = new Registry(
-                new Registry.Place(
-                        cluster.nodes.get(0).hazelcast(),
-                        TestCluster.MAPS,
-                        "default",
-                        1,
-                        STORE,
-                        Runnable::run,
-                        Time.SYSTEM),
+                new Registry.Place(cluster.nodes.get(0).hazelcast(), TestCluster.MAPS, "default", 1, true),
                 Runnable::run,
                 new Timer(new ScheduledThreadPoolExecutor(0)),
                 () -> false);

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -206,14 +206,7 @@ class SeveralNodesTest {
             String name = TestCluster.nameWhere("claimed-", cluster.first()::isMine);
             cluster.first().startChild(ChildSpec.of(CounterChild.class).name(name));
             Registry registry = new Registry(
-                    new Registry.Place(
-                            cluster.nodes.get(0).hazelcast(),
-                            TestCluster.MAPS,
-                            "default",
-                            2,
-                            null,
-                            threads,
-                            Time.SYSTEM),
+                    new Registry.Place(cluster.nodes.get(0).hazelcast(), TestCluster.MAPS, "default", 2, false),
                     threads,
                     new Timer(threads),
                     () -> false);
@@ -228,7 +221,7 @@ class SeveralNodesTest {
                     .get(cluster.first().isMine(spec.name()) ? 1 : 0)
                     .id();
 
-            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Registry.Condition.NONE)
+            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Records.Condition.NONE)
                     .get(10, TimeUnit.SECONDS);
 
             await().untilAsserted(() ->

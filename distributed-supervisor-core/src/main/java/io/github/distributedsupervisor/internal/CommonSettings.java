@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.TreeMap;

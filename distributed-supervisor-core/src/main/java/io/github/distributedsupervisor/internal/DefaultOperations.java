@@ -155,7 +155,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     private void describe(List<String> names, long deadline, List<ChildInfo> children, List<String> unreachable) {
         Map<String, CompletableFuture<@Nullable ChildRecord>> reads = new LinkedHashMap<>();
-        names.forEach(name -> reads.put(name, parts.registry().readUntilAnswered(name)));
+        names.forEach(name -> reads.put(name, parts.records().readUntilAnswered(name)));
         reads.forEach((name, read) -> {
             ChildRecord record = await(read, deadline);
             if (record != null && record.live()) {
@@ -399,7 +399,7 @@ final class DefaultOperations implements SupervisorOperations {
     /** If the node with the record has just died, the read is repeated until a backup answers. */
     private CompletableFuture<@Nullable ChildRecord> read(String name) {
         parts.directory().requireAccess();
-        return parts.registry().readUntilAnswered(ChildSpec.checkName(name));
+        return parts.records().readUntilAnswered(ChildSpec.checkName(name));
     }
 
     private Optional<ChildRecord> result(CompletableFuture<@Nullable ChildRecord> read, Duration patience) {

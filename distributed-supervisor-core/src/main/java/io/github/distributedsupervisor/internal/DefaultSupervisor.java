@@ -26,7 +26,7 @@ import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -71,7 +71,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     record Parts(
             NodeRuntime node,
             NodeDirectory directory,
-            Registry registry,
+            Records records,
             ChildHost host,
             ChildTypes types,
             Transport transport,
@@ -292,7 +292,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
         Map<String, ChildInfo> children = new TreeMap<>();
         for (int from = 0; from < keys.size(); from += atOnce) {
             Set<Object> some = Set.copyOf(keys.subList(from, Math.min(from + atOnce, keys.size())));
-            children.putAll(descriptions.describeAll(parts.registry().inPartitions(some)));
+            children.putAll(descriptions.describeAll(parts.records().inPartitions(some)));
         }
         return children;
     }

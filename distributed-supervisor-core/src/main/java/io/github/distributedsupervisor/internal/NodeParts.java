@@ -26,11 +26,12 @@ import io.github.distributedsupervisor.internal.coordinator.OperatorRequests;
 import io.github.distributedsupervisor.internal.coordinator.PoisonRecords;
 import io.github.distributedsupervisor.internal.coordinator.ReconcileLoop;
 import io.github.distributedsupervisor.internal.coordinator.RequestHandler;
-import io.github.distributedsupervisor.internal.coordinator.StoreRestore;
+import io.github.distributedsupervisor.internal.coordinator.RestoredPartitions;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.DurableHandOffs;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -52,7 +53,7 @@ public class NodeParts {
     private static final int SWEEPS_WITHOUT_RECORD = 3;
     private static final long SOON_MILLIS = 2_000;
 
-    public final StoreRestore storeRestore;
+    public final RestoredPartitions restored;
     public final Checks checks;
     public final ReconcileLoop loop;
     public final LostNodes lost;
@@ -80,7 +81,8 @@ public class NodeParts {
         Authority guard = context.guard();
         Threads threads = context.threads();
         Time time = context.time();
-        this.storeRestore = new StoreRestore(context.registry(), directory.partitions(), time, threads.store());
+        this.restored = new RestoredPartitions(
+                context.records(), directory.partitions(), time, threads.store(), guard.standing() != null);
         CoordinatedRecords records = new CoordinatedRecords(context);
         UnsavedStates unsaved = new UnsavedStates(context, host);
         this.checks = new Checks(time, directory.partitions().count());
@@ -89,12 +91,11 @@ public class NodeParts {
         Claims claims = new Claims(context, types, records, host, unsaved, arrivals);
         Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
-        Coordinator coordinator =
-                new Coordinator(context, types, records, storeRestore, host, claims, taken, assignments);
+        Coordinator coordinator = new Coordinator(context, types, records, restored, host, claims, taken, assignments);
         ChildDifferences differences = new ChildDifferences(host, directory);
         this.auditor = new Auditor(context, differences, checks);
         this.lost = new LostNodes(time, guard);
-        PoisonRecords poisonRecords = new PoisonRecords(context.registry(), host.events, lost::nameOf, time);
+        PoisonRecords poisonRecords = new PoisonRecords(context.records(), host.events, lost::nameOf, time);
         OpenRequests open = new OpenRequests(threads);
         ActionRunner runner = new ActionRunner(
                 context,
@@ -105,7 +106,7 @@ public class NodeParts {
         this.loop = new ReconcileLoop(
                 context,
                 new ReconcileLoop.Parts(
-                        checks, host, storeRestore, lost, taken, auditor, assignments, moves, runner, open));
+                        checks, host, restored, lost, taken, auditor, assignments, moves, runner, open));
         this.drain = new Drain(context, host, unsaved, checks::all);
         OperatorRequests operators = new OperatorRequests(context, host, records, coordinator);
         this.queries = new ChildQueries(context, host, types, differences);
@@ -132,7 +133,7 @@ public class NodeParts {
                 checks.names(host.records().stream().map(ChildRecord::name).toList(), 0);
                 host.fencing.begin(unsaved::keep);
             });
-            storeRestore.checkAgain();
+            restored.checkAgain();
         };
         Runnable letChildrenRun = () -> {
             threads.control().execute(host.fencing::end); // on the control thread, so after an earlier stop
@@ -140,11 +141,17 @@ public class NodeParts {
             threads.control().execute(unsaved::settle);
         };
 
+        DurableHandOffs durable = new DurableHandOffs(directory, host);
         this.keeper = new LeaseKeeper(
                 context,
                 relay,
                 new LeaseKeeper.Children(
-                        stopChildren, letChildrenRun, () -> host.count() == 0, host::onlyAbandonedLeft, checks::all),
+                        stopChildren,
+                        letChildrenRun,
+                        () -> host.count() == 0,
+                        host::onlyAbandonedLeft,
+                        checks::all,
+                        () -> threads.control().execute(durable::handOff)),
                 leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         coordinator.onMissingRecord(checks::all);

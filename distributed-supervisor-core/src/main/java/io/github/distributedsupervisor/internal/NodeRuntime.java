@@ -106,7 +106,7 @@ final class NodeRuntime {
 
     /** Whether this node runs the child, and no other node can have taken it over. */
     boolean runs(String child) {
-        return context.guard().holds() && host.hosts(child);
+        return context.leases().holds() && host.hosts(child);
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
@@ -127,15 +127,15 @@ final class NodeRuntime {
             await(
                     node.join(takesChildren),
                     JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
-            if (!context.guard().isAdmitted()) {
+            if (!context.leases().isAdmitted()) {
                 return; // a standby restores nothing, and has said why
             }
-            if (!context.guard().holds()) {
+            if (!context.leases().holds()) {
                 LOG.info(
                         "this node runs no children yet: {}",
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
-            await(node.storeRestore.first(), RESTORE_MILLIS);
+            await(node.restored.first(), RESTORE_MILLIS);
         }
     }
 
@@ -227,7 +227,7 @@ final class NodeRuntime {
 
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
     int acceptLostNodes() {
-        int lost = context.guard().acceptLosses();
+        int lost = context.status().acceptLosses();
         LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
         directory.exchange();
         return lost;
@@ -249,11 +249,11 @@ final class NodeRuntime {
 
     /** Describes this node for operators. */
     NodeReport report() {
-        return node.queries.report(drained, context.registry().storeReport());
+        return node.queries.report(drained, context.records().storeReport());
     }
 
     Optional<NodeRole> role() {
-        return context.guard().role();
+        return context.status().role();
     }
 
     LeaseKeeper keeper() {
@@ -299,11 +299,11 @@ final class NodeRuntime {
 
     private void saveRest() {
         long deadline = Time.SYSTEM.millis() + LAST_SAVES_MILLIS;
-        long unsaved = context.registry().storeReport().unsaved();
+        long unsaved = context.records().storeReport().unsaved();
         try {
             while (unsaved > 0 && Time.SYSTEM.millis() < deadline) {
                 Thread.sleep(STEP_MILLIS);
-                unsaved = context.registry().storeReport().unsaved();
+                unsaved = context.records().storeReport().unsaved();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -326,7 +326,7 @@ final class NodeRuntime {
      * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
      */
     boolean hasNothingToHandOff() {
-        return host.count() == 0 || !context.guard().memberRuns();
+        return host.count() == 0 || !context.leases().memberRuns();
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */

@@ -94,7 +94,7 @@ final class RecordConversion {
     }
 
     private void next() {
-        if (!round.hasNext() || !codec.writesNewest() || !context.guard().holds()) {
+        if (!round.hasNext() || !codec.writesNewest() || !context.leases().holds()) {
             if (--underWay == 0 && converted > 0) {
                 LOG.info(
                         "this node has converted {} records to format {}; {} are left",
@@ -106,7 +106,7 @@ final class RecordConversion {
             return;
         }
         String name = round.next();
-        context.registry()
+        context.records()
                 .read(name)
                 .thenComposeAsync(this::convert, thread)
                 .whenCompleteAsync(
@@ -144,7 +144,7 @@ final class RecordConversion {
             return CompletableFuture.completedFuture(false);
         }
         return record.host() == null
-                ? context.registry()
+                ? context.records()
                         .compareAndSet(record, change.apply(record))
                         .thenApplyAsync(outcome -> outcome.applied(), thread)
                 : host.changeIfRunning(record.name(), change);

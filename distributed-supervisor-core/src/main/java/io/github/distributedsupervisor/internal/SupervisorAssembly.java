@@ -21,7 +21,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
@@ -33,7 +32,11 @@ import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.MapRecords;
+import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -54,6 +57,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,25 +121,36 @@ public final class SupervisorAssembly {
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
         Lease lease = new Lease(settings.lease(), time.clock(), hazelcast.getLifecycleService()::isRunning);
-        ChildStore store = plan.store();
-        Authority guard;
-        if (store instanceof ClusterDatabase database) {
-            GroupGuard.Setup setup = GroupGuard.Setup.of(
-                    database,
-                    NodeIdentity.addressOf(hazelcast.getCluster().getLocalMember()),
-                    role -> events.dispatch(listener -> listener.roleChanged(role)));
-            store = database.fencedFor(setup.id());
-            GroupRules rules = new GroupRules();
-            guard = new GroupGuard(setup, rules, new ListChanges(rules), time, lease);
-        } else {
-            guard = Authority.of(settings.quorum(), time, lease);
-        }
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
-                new Registry.Place(hazelcast, maps, name, settings.backupCount(), store, threads.store(), time),
+                new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store() != null),
                 threads.control(),
                 threads.timer(),
                 closed::get);
+        Function<ChildStore, StoreSync> syncWith = store -> new StoreSync(
+                registry,
+                new StoreSync.Setup(
+                        store,
+                        threads.store(),
+                        threads.timer(),
+                        time,
+                        problem -> events.dispatch(listener -> listener.storeWentBack(problem))));
+        StoreSync sync;
+        Authority guard;
+        if (plan.store() instanceof ClusterDatabase database) {
+            GroupGuard.Setup setup = GroupGuard.Setup.of(
+                    database,
+                    NodeIdentity.addressOf(hazelcast.getCluster().getLocalMember()),
+                    syncWith,
+                    role -> events.dispatch(listener -> listener.roleChanged(role)));
+            sync = setup.sync();
+            GroupRules rules = new GroupRules();
+            guard = new GroupGuard(setup, rules, new ListChanges(rules), time, lease);
+        } else {
+            sync = plan.store() == null ? null : syncWith.apply(plan.store());
+            guard = Authority.of(settings.quorum(), time, lease);
+        }
+        Records records = new MapRecords(registry, sync, threads.control());
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
         if (settings.quorum().isOn()) {
@@ -178,7 +193,7 @@ public final class SupervisorAssembly {
                 guard::holds,
                 plan.calls());
         ChildHost host = new ChildHost(new ChildHost.Parts(
-                registry,
+                records,
                 transport::control,
                 (record, mailbox) -> {
                     InstanceMaker maker =
@@ -192,14 +207,14 @@ public final class SupervisorAssembly {
 
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
-                registry,
+                records,
                 host,
                 types,
                 guard::isCutOff,
                 child -> Objects.requireNonNull(supervisor.get()).wake(child));
         Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
         NodeRuntime node = new NodeRuntime(
-                new NodeContext(hazelcast, directory, registry, transport, threads, guard, time, settings),
+                new NodeContext(hazelcast, directory, records, transport, threads, guard, time, settings),
                 host,
                 types,
                 events,
@@ -214,7 +229,7 @@ public final class SupervisorAssembly {
                 new DefaultSupervisor.Parts(
                         node,
                         directory,
-                        registry,
+                        records,
                         host,
                         types,
                         transport,

@@ -28,8 +28,8 @@ class PackagesTest {
     enum InternalPackage {
         SUPPORT,
         GROUP(SUPPORT),
-        STORE(SUPPORT),
-        RECORDS(SUPPORT, GROUP, STORE),
+        RECORDS(SUPPORT),
+        STORE(SUPPORT, GROUP, RECORDS),
         DECISIONS(RECORDS),
         CALLS(SUPPORT),
         TLS(SUPPORT),

@@ -18,7 +18,7 @@ final class WaitsAndQueues {
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
             "EventDispatcher", // listeners, on close: 1 s
-            "GridRestore", // one partition: Hazelcast's minute; a write: 60 s
+            "StoreSync", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
             "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
@@ -55,6 +55,7 @@ final class WaitsAndQueues {
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
+            "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start
             // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;

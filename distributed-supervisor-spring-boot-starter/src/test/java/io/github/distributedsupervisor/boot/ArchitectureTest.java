@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -47,13 +48,19 @@ class ArchitectureTest {
             "SupervisorLifecycle", // drains, which have a time limit
             "SuspendingFunctions"); // the work of a job, until the node ends
 
+    private static final Set<String> STORE_TYPES =
+            Set.of("BatchStore", "FencedStore", "ClusterDatabase", "WriteResult", "StoreBusyException");
+
     /** The database mode has no public interface, because only the starter's own store may decide about nodes. */
     @Test
     void usesOnlyThePublicTypesOfCore() {
         noClasses()
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage(ROOT + ".internal..").and(resideOutsideOfPackage(ROOT + ".internal.group")))
+                .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
+                        .and(resideOutsideOfPackage(ROOT + ".internal.group"))
+                        .and(DescribedPredicate.describe(
+                                "are no interfaces of the stores",
+                                type -> !STORE_TYPES.contains(outermost(type).getSimpleName()))))
                 .check(STARTER);
     }
 

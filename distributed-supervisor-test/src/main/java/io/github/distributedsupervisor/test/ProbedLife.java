@@ -31,7 +31,7 @@ import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest
  * of the cluster: it keeps the record, claims the child, and sends messages.
  */
-final class ProbedLife implements Records, InstanceMaker {
+final class ProbedLife implements RecordChanges, InstanceMaker {
 
     private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final Duration NEVER = Duration.ofDays(36_500);

@@ -1,10 +1,21 @@
 package io.github.distributedsupervisor.test;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
@@ -119,5 +130,80 @@ class SharedDatabaseTest {
     @SupervisorClusterTest(nodes = 1, childTypes = CounterChild.class)
     void clusterWithoutDatabaseSaysSo(SupervisorCluster cluster) {
         assertThatThrownBy(cluster::database).hasMessageContaining("database = true");
+    }
+
+    @Durable
+    public static class Account implements Child, Stateful<Integer> {
+        private int balance;
+
+        @Override
+        public Object onCall(Object message) {
+            return ++balance;
+        }
+
+        @Override
+        public Integer captureState() {
+            return balance;
+        }
+
+        @Override
+        public void restoreState(Integer state) {
+            balance = state;
+        }
+    }
+
+    @Test
+    @SupervisorClusterTest(nodes = 2, childTypes = Account.class, database = true)
+    void durableChildLeavesAHostWithoutTheDatabase(SupervisorCluster cluster) {
+        cluster.supervisor().startChild(ChildSpec.of(Account.class).name("account"));
+        assertThat(cluster.supervisor().<Integer>call("account", "add")).isOne();
+        int host = cluster.awaitRunning("account").node();
+
+        cluster.database().makeUnavailableFor(host);
+
+        await().until(() -> cluster.supervisor(1 - host).localChildren().containsKey("account"));
+        assertThat(cluster.supervisor(host).<Integer>call("account", "add")).isEqualTo(2);
+        cluster.database().makeAvailable();
+    }
+
+    @Test
+    @SupervisorClusterTest(nodes = 2, childTypes = Account.class, database = true)
+    void splitLosesNoAnsweredCallOfADurableChild(SupervisorCluster cluster) {
+        List<String> names = IntStream.range(0, 8).mapToObj(i -> "account-" + i).toList();
+        names.forEach(name ->
+                cluster.supervisor().startChild(ChildSpec.of(Account.class).name(name)));
+        Queue<String> answers = new ConcurrentLinkedQueue<>();
+        AtomicBoolean ended = new AtomicBoolean();
+        for (ClusterNode node : cluster.nodes()) {
+            for (String name : names) {
+                new Thread(() -> callUntil(ended, node.supervisor(), name, answers)).start();
+            }
+        }
+        try {
+            for (Runnable fault : List.<Runnable>of(() -> {}, () -> cluster.partition(0), cluster::heal)) {
+                fault.run();
+                cluster.awaitSettled();
+                int before = answers.size();
+                await().until(() -> names.stream()
+                        .allMatch(name -> answers.stream().skip(before).anyMatch(each -> each.startsWith(name))));
+            }
+        } finally {
+            ended.set(true);
+        }
+
+        assertThat(List.copyOf(answers))
+                .as("a lost call shows as a number that is answered twice")
+                .doesNotHaveDuplicates();
+    }
+
+    private static void callUntil(
+            AtomicBoolean ended, DistributedSupervisor supervisor, String name, Queue<String> answers) {
+        while (!ended.get()) {
+            try {
+                answers.add(name + " " + supervisor.call(name, "add"));
+            } catch (SupervisorException e) { // a call without an answer promises nothing
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+        }
     }
 }

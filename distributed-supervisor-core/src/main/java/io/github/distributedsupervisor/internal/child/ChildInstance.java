@@ -230,6 +230,10 @@ final class ChildInstance {
         }
     }
 
+    boolean isDurable() {
+        return durable != null;
+    }
+
     /** Saves the state of a durable child after work that has no answer. */
     void saveIfDurable() {
         DurableAnswers answers = durable;

@@ -91,6 +91,11 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
+    public boolean isDurable() {
+        return instance.isDurable();
+    }
+
+    @Override
     public void mergeState(byte[] other, byte @Nullable [] common) {
         order(() -> {
             if (open && !over) {

@@ -78,6 +78,11 @@ public interface RunningChild {
      */
     void giveUpCheckpoint();
 
+    /** Whether its answers wait for the save of its state. */
+    default boolean isDurable() {
+        return false;
+    }
+
     /**
      * Merges the last state of another instance into this one, after a network split.
      *

@@ -89,7 +89,6 @@ final class KnownNodes {
     synchronized void become(NodeState newState) {
         state = newState;
         if (newState != NodeState.ABSENT) {
-            time.fix();
             forgetThoseNotReadyYet();
         }
         long now = time.epochMillis();
@@ -115,6 +114,10 @@ final class KnownNodes {
 
     synchronized Announcement own() {
         Member local = local();
+        NodeState current = state();
+        if (current != NodeState.ABSENT) {
+            time.fix(); // not before, so that a standby still takes over the time of the active nodes
+        }
         int count = children.getAsInt();
         if (count != announcedChildren) {
             announceAgain(); // perhaps only some nodes get this number
@@ -122,13 +125,13 @@ final class KnownNodes {
         return new Announcement(
                 self(),
                 identity.nameOf(local),
-                state(),
+                current,
                 count,
                 format.addTo(settings),
                 version,
                 guard.electorate(),
                 types,
-                state == NodeState.ABSENT ? 0 : time.epochMillis(),
+                current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 Announcement.FORMAT,
                 guard.standing(),
                 true);

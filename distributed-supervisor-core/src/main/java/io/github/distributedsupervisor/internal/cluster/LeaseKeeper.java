@@ -57,9 +57,15 @@ public final class LeaseKeeper {
      * @param areGone tells whether none is here; any thread
      * @param areStopped the same, except for those that ignore their interruption
      * @param reconcile starts a pass over the records
+     * @param handOffDurable gives those that cannot answer without the store to other nodes
      */
     public record Children(
-            Runnable stop, Runnable letRun, BooleanSupplier areGone, BooleanSupplier areStopped, Runnable reconcile) {}
+            Runnable stop,
+            Runnable letRun,
+            BooleanSupplier areGone,
+            BooleanSupplier areStopped,
+            Runnable reconcile,
+            Runnable handOffDurable) {}
 
     /** @param thread used only by this class and the relay */
     public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, Timer thread) {

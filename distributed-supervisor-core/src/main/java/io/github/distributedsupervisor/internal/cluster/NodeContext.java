@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.transport.Transport;
 public record NodeContext(
         HazelcastInstance hazelcast,
         NodeDirectory directory,
-        Registry registry,
+        Records records,
         Transport transport,
         Threads threads,
         Authority guard,
@@ -20,5 +20,17 @@ public record NodeContext(
 
     public PeerRequests peers() {
         return new PeerRequests(transport, threads);
+    }
+
+    public LeaseAuthority leases() {
+        return guard;
+    }
+
+    public TakeoverAuthority takeovers() {
+        return guard;
+    }
+
+    public AuthorityStatus status() {
+        return guard;
     }
 }

@@ -305,7 +305,7 @@ public class NodeDirectory {
         if (announcement.node().equals(self())) {
             return;
         }
-        if (announcement.time() > 0) {
+        if (announcement.time() > 0 && announcement.state() != NodeState.ABSENT) { // older standbys announce theirs
             time.heard(announcement.time());
         }
         Announcement before = known.learn(announcement);

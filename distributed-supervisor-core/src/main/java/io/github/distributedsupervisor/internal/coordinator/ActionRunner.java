@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.TakeoverAuthority;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
@@ -32,7 +32,7 @@ public final class ActionRunner {
     private final Assignments assignments;
     private final Moves moves;
     private final Checks checks;
-    private final Authority guard;
+    private final TakeoverAuthority guard;
     private final Threads threads;
 
     /** Who carries out which kind of action. */
@@ -54,7 +54,7 @@ public final class ActionRunner {
         this.poisonRecords = parts.poisonRecords();
         this.assignments = parts.assignments();
         this.moves = parts.moves();
-        this.guard = context.guard();
+        this.guard = context.takeovers();
         this.threads = context.threads();
     }
 
@@ -117,7 +117,7 @@ public final class ActionRunner {
         } else if (action instanceof Action.Remove remove) {
             claims.remove(remove.record());
         } else if (action instanceof Action.Forget forget && guard.mayForget(forget.record())) {
-            context.registry().purge(forget.record());
+            context.records().purge(forget.record());
         }
     }
 
@@ -130,7 +130,7 @@ public final class ActionRunner {
             step.accept(record);
             return;
         }
-        context.registry()
+        context.records()
                 .read(record.name())
                 .whenCompleteAsync(
                         (whole, failure) -> {

@@ -111,8 +111,8 @@ public final class Assignments {
 
     /** Carries out the decisions of one pass. Without a clearance, their names stay in the queue. */
     void add(List<Action.Assign> assigns, ClusterView view) {
-        if (!context.guard().memberRuns()
-                || !context.guard().isClear(context.directory().members())) {
+        if (!context.leases().memberRuns()
+                || !context.takeovers().isClear(context.directory().members())) {
             checks.look();
             return;
         }
@@ -131,7 +131,7 @@ public final class Assignments {
         // the answers say nothing about a member that came or went later
         BooleanSupplier stillTrue =
                 () -> view.members().equals(context.directory().members())
-                        && !context.guard().hasLostNewMember(asked, view.members(), view.members());
+                        && !context.takeovers().hasLostNewMember(asked, view.members(), view.members());
         takeover.ask(ofLostNodes, view, answer -> {
             if (!answer.agreed()) {
                 checks.names(ofLostNodes.keySet(), answer.againMillis());
@@ -161,7 +161,7 @@ public final class Assignments {
                     checks.look(); // routine work has waited
                 }
             };
-            if (context.guard().memberRuns() && stillTrue.getAsBoolean()) {
+            if (context.leases().memberRuns() && stillTrue.getAsBoolean()) {
                 CoordinatedRecords.goOn(() -> claim(assign, done), done);
             } else {
                 done.accept(NodeReply.RETRY);

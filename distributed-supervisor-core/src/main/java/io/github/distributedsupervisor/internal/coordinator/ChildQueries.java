@@ -217,7 +217,7 @@ public final class ChildQueries {
         return new NodeReport(
                 context.directory().localNode(),
                 leaving,
-                context.guard().report(),
+                context.status().report(),
                 host.catalog().counts(),
                 waiting,
                 types.known(),

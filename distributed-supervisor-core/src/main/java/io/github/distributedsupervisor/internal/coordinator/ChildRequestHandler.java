@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.LeaseAuthority;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -22,7 +22,7 @@ public record ChildRequestHandler(
         UnsavedStates unsaved,
         Consumer<Consumer<NodeReply>> drain,
         Consumer<Consumer<NodeReply>> undrain,
-        Authority guard,
+        LeaseAuthority guard,
         OpenRequests open) {
 
     /** Any thread. */

@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.Objects;
@@ -80,7 +80,7 @@ public final class Claims {
     /** The same with a record that was read before. If the record has changed since, the claim is not written. */
     void claimIfFree(@Nullable ChildRecord record, long incarnation, StartReason reason, Consumer<NodeReply> replyTo) {
         if (record != null
-                && context.guard().isFree(record, incarnation, directory.members())
+                && context.takeovers().isFree(record, incarnation, directory.members())
                 && types.knows(record.spec().type())
                 && directory.state() == NodeState.READY) {
             claim(record, reason, replyTo);
@@ -91,7 +91,7 @@ public final class Claims {
 
     /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
     void remove(ChildRecord record) {
-        Registry.Condition condition = clearance(record);
+        Records.Condition condition = clearance(record);
         if (condition != null && host.hasNothingOf(record.name())) {
             if (record.hostedBy(directory.self())) {
                 host.renounce(record); // the start of this instance may still wait for the store
@@ -104,7 +104,7 @@ public final class Claims {
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         boolean underWay = open.contains(record.name()); // saving a claim in a store can take longer than a sweep
         boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
-        Registry.Condition condition = clearance(record);
+        Records.Condition condition = clearance(record);
         if (underWay || stillHere || condition == null) {
             replyTo.accept(NodeReply.RETRY);
             return;
@@ -120,7 +120,8 @@ public final class Claims {
         }
         byte[] state = unsaved.stateFor(record);
         long now = context.time().epochMillis();
-        ChildRecord anew = record.claimedBy(directory.self(), context.guard().lowestIncarnation(now), now);
+        ChildRecord anew =
+                record.claimedBy(directory.self(), context.takeovers().lowestIncarnation(now), now);
         ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
         Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());
@@ -159,7 +160,7 @@ public final class Claims {
         long since = context.time().millis();
         Set<String> earlier = directory.members();
         return written -> {
-            boolean overtaken = context.guard().hasLostNewMember(since, earlier, directory.members());
+            boolean overtaken = context.takeovers().hasLostNewMember(since, earlier, directory.members());
             if (overtaken && written.hostedBy(directory.self()) && host.renounce(written)) {
                 records.giveBack(written);
             }
@@ -180,14 +181,14 @@ public final class Claims {
      *
      * @param record the record to claim or remove; null for a new one
      */
-    Registry.@Nullable Condition clearance(@Nullable ChildRecord record) {
-        Set<String> present = context.guard().holds() ? context.guard().clearance(directory.members()) : null;
+    Records.@Nullable Condition clearance(@Nullable ChildRecord record) {
+        Set<String> present = context.leases().holds() ? context.takeovers().clearance(directory.members()) : null;
         if (present == null) {
             return null;
         }
         return record == null || record.hostedBy(directory.self())
-                ? new Registry.Condition(present, Set.of())
-                : new Registry.Condition(
-                        present, Registry.Condition.hostIsGone(record).absent());
+                ? new Records.Condition(present, Set.of())
+                : new Records.Condition(
+                        present, Records.Condition.hostIsGone(record).absent());
     }
 }

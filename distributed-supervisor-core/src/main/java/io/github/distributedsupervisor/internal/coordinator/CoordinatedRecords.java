@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +29,8 @@ public final class CoordinatedRecords {
     }
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        BooleanSupplier trusted = context.guard().beginRead(context.directory()::members);
-        context.registry()
+        BooleanSupplier trusted = context.takeovers().beginRead(context.directory()::members);
+        context.records()
                 .read(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
@@ -50,11 +50,11 @@ public final class CoordinatedRecords {
 
     /** Changes a record, and answers OK with its incarnation. */
     void write(ChildRecord expected, ChildRecord update, Consumer<NodeReply> replyTo) {
-        write(expected, update, Registry.Condition.NONE, replyTo);
+        write(expected, update, Records.Condition.NONE, replyTo);
     }
 
     /** Like {@link #write(ChildRecord, ChildRecord, Consumer)}, with a condition. */
-    void write(ChildRecord expected, ChildRecord update, Registry.Condition condition, Consumer<NodeReply> replyTo) {
+    void write(ChildRecord expected, ChildRecord update, Records.Condition condition, Consumer<NodeReply> replyTo) {
         write(
                 expected,
                 update,
@@ -66,20 +66,20 @@ public final class CoordinatedRecords {
     void write(
             ChildRecord expected,
             ChildRecord update,
-            Registry.Condition condition,
+            Records.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(context.registry().compareAndSet(expected, update, condition), replyTo, then);
+        goOnAfter(context.records().compareAndSet(expected, update, condition), replyTo, then);
     }
 
     /** Writes the record of a new child. If it cannot be stored, the request is answered with the reason. */
     void create(
             @Nullable ChildRecord previous,
             ChildRecord created,
-            Registry.Condition condition,
+            Records.Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(context.registry().create(previous, created, condition), replyTo, then);
+        goOnAfter(context.records().create(previous, created, condition), replyTo, then);
     }
 
     private void goOnAfter(CompletableFuture<Outcome> change, Consumer<NodeReply> replyTo, Consumer<Outcome> then) {
@@ -117,13 +117,13 @@ public final class CoordinatedRecords {
 
     /** Releases a child that has not started on its host, so that another node can claim it. */
     void giveBack(ChildRecord record) {
-        context.registry()
+        context.records()
                 .compareAndSet(
                         record, record.released(null, null, context.time().epochMillis()));
     }
 
     /** Writes a tombstone for a child that nobody runs. If it has never started, the caller of its start is told. */
-    void remove(ChildRecord record, Registry.Condition condition) {
+    void remove(ChildRecord record, Records.Condition condition) {
         long now = context.time().epochMillis();
         ChildFailure lost = new ChildFailure(
                 Instant.ofEpochMilli(now),
@@ -131,7 +131,7 @@ public final class CoordinatedRecords {
                 PoisonRecords.NODE_LOST,
                 "its node was lost while it started",
                 "");
-        context.registry()
+        context.records()
                 .compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now), condition);
     }
 }

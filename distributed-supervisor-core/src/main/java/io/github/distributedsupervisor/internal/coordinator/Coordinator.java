@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -42,7 +42,7 @@ public final class Coordinator {
     private final NodeContext context;
     private final ChildTypes types;
     private final CoordinatedRecords records;
-    private final StoreRestore storeRestore;
+    private final RestoredPartitions restored;
     private final Host host;
     private final NodeDirectory directory;
     private final Claims claims;
@@ -72,7 +72,7 @@ public final class Coordinator {
             NodeContext context,
             ChildTypes types,
             CoordinatedRecords records,
-            StoreRestore storeRestore,
+            RestoredPartitions restored,
             Host host,
             Claims claims,
             TakenNames taken,
@@ -80,7 +80,7 @@ public final class Coordinator {
         this.context = context;
         this.types = types;
         this.records = records;
-        this.storeRestore = storeRestore;
+        this.restored = restored;
         this.host = host;
         this.directory = context.directory();
         this.claims = claims;
@@ -98,7 +98,7 @@ public final class Coordinator {
      * Reads the record for a request. Continues with null only when the child is neither in the store nor on a node.
      */
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        NodeReply notYet = storeRestore.whyNotYet(name); // must be first: the record may be restored after the read
+        NodeReply notYet = restored.whyNotYet(name); // must be first: the record may be restored after the read
         records.read(name, replyTo, record -> {
             if ((record == null || !record.live()) && notYet != null) {
                 replyTo.accept(notYet);
@@ -150,7 +150,7 @@ public final class Coordinator {
      */
     private boolean certainlyExists(ChildRecord record) {
         boolean runs = record.established()
-                && context.guard().holds()
+                && context.leases().holds()
                 && directory.view().alive(record.host());
         return runs || claims.clearance(null) != null;
     }
@@ -198,14 +198,19 @@ public final class Coordinator {
             return;
         }
 
-        Registry.Condition condition = claims.clearance(null);
+        Records.Condition condition = claims.clearance(null);
         if (condition == null || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
         long now = time.epochMillis();
         ChildRecord created = ChildRecord.create(
-                RunPlanner.begin(spec, now), previous, node, id, context.guard().lowestIncarnation(now), now);
+                RunPlanner.begin(spec, now),
+                previous,
+                node,
+                id,
+                context.takeovers().lowestIncarnation(now),
+                now);
         Consumer<NodeReply> failed = reply -> {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);
@@ -337,7 +342,7 @@ public final class Coordinator {
 
     /** Removes a child that no member runs, but only when no lost node can still run it. It does not start before. */
     private void removeUnhosted(ChildRecord record, Consumer<NodeReply> replyTo) {
-        Registry.Condition condition = claims.clearance(record);
+        Records.Condition condition = claims.clearance(record);
         long now = time.epochMillis();
         if (condition != null) {
             records.write(record, record.removed(null, now), condition, replyTo);
@@ -347,7 +352,7 @@ public final class Coordinator {
             records.write(
                     record,
                     record.stopping(now),
-                    Registry.Condition.hostIsGone(record),
+                    Records.Condition.hostIsGone(record),
                     done -> replyTo.accept(NodeReply.RETRY));
         }
     }
@@ -427,7 +432,7 @@ public final class Coordinator {
     private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
         String node = directory.view().placementOf(record.spec());
         ChildRecord resumed = record.resumed(node, time.epochMillis());
-        records.write(record, resumed, Registry.Condition.NONE, replyTo, outcome -> {
+        records.write(record, resumed, Records.Condition.NONE, replyTo, outcome -> {
             if (!outcome.applied()) {
                 replyTo.accept(NodeReply.RETRY);
                 return;

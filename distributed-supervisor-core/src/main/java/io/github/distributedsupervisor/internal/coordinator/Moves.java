@@ -139,7 +139,7 @@ public final class Moves {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback continues in both cases
     private void decideAgain(String name, ReconcileInput.Limits limits, LongConsumer done) {
-        context.registry()
+        context.records()
                 .read(name)
                 .thenApplyAsync(
                         record -> record == null ? null : moveOf(record, limits),
@@ -160,7 +160,7 @@ public final class Moves {
                 record, context.directory().view(), context.time().epochMillis(), limits);
         return Reconciler.decide(input).stream()
                 .filter(action -> action instanceof Action.RequestRelease
-                        && context.guard().holds())
+                        && context.leases().holds())
                 .map(Action.RequestRelease.class::cast)
                 .findAny()
                 .orElse(null);
@@ -206,7 +206,7 @@ public final class Moves {
     /** Hands off a child of this node for its coordinator, when it is its turn. */
     void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
         host.handOffInTurn(name, replyTo, answer -> {
-            if (context.guard().holds()) {
+            if (context.leases().holds()) {
                 host.release(name, incarnation, target, context.directory().state() != NodeState.READY, answer);
             } else {
                 answer.accept(NodeReply.RETRY); // without a lease, the state could not be written

@@ -69,7 +69,7 @@ public final class OperatorRequests {
         Set<String> members = directory.members();
         return !members.contains(node)
                 && directory.view().placementOf(record.spec()) == null
-                && context.guard().isClear(members);
+                && context.takeovers().isClear(members);
     }
 
     private void here(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {

@@ -78,12 +78,11 @@ final class Pass {
         Set<Integer> own = ownPartitions();
         List<ChildRecord> records = new ArrayList<>();
         if (!own.isEmpty()) {
-            records.addAll(
-                    context.registry().inPartitions(directory.partitions().keysOf(own)));
+            records.addAll(context.records().inPartitions(directory.partitions().keysOf(own)));
         }
         Set<String> others = new HashSet<>(names);
         records.forEach(record -> others.remove(record.name()));
-        records.addAll(context.registry().named(others));
+        records.addAll(context.records().named(others));
         return records;
     }
 
@@ -111,7 +110,7 @@ final class Pass {
         slice.partitions().forEach(partition -> names.addAll(parts.taken().in(partition)));
         checks.queue.checked(names, slice);
         seeMissing(byName);
-        parts.storeRestore().see(names, ownPartitions(), coordinated, checks::look);
+        parts.restored().see(names, coordinated, checks::look);
         listener.see(names, coordinated, hosted);
         parts.assignments().see(coordinated, view);
         parts.host()
@@ -128,7 +127,7 @@ final class Pass {
     private void seeMissing(Map<String, ChildRecord> records) {
         boolean known = parts.taken().anyMissing();
         Set<String> missing = parts.taken().see(names, records, layout.mine()::contains, beganMillis);
-        parts.storeRestore().compareAgain(missing);
+        parts.restored().compareAgain(missing);
         checks.names(missing, sweepMillis);
         // an audit tells their hosts to write them again
         checks.partitions(

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.host.ChildEvents;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -19,14 +19,14 @@ public final class PoisonRecords {
     /** The type of failures that are due to the loss of a node. */
     static final String NODE_LOST = "node lost";
 
-    private final Registry registry;
+    private final Records records;
     private final ChildEvents events;
     private final UnaryOperator<String> nameOf;
     private final Time time;
 
     /** @param nameOf returns the name of a lost node for its id */
-    public PoisonRecords(Registry registry, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
-        this.registry = registry;
+    public PoisonRecords(Records records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
+        this.records = records;
         this.events = events;
         this.nameOf = nameOf;
         this.time = time;
@@ -44,10 +44,10 @@ public final class PoisonRecords {
                 : suspect.ranMillis() + " ms after this child had started on it";
         ChildFailure failure = failure(record, nodeOf(record) + " died " + when);
         LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), failure.message());
-        registry.compareAndSet(
+        records.compareAndSet(
                         record,
                         record.suspected(suspect.ranMillis(), failure, time.epochMillis()),
-                        Registry.Condition.hostIsGone(record))
+                        Records.Condition.hostIsGone(record))
                 .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
     }
 
@@ -58,7 +58,7 @@ public final class PoisonRecords {
                 deaths + " nodes died while this child was starting on them, or soon after. The last one was "
                         + nodeOf(record) + ". No other child was on all of these nodes");
         ChildRecord quarantined = record.quarantined(record.history().failed(failure), time.epochMillis());
-        registry.compareAndSet(record, quarantined, Registry.Condition.hostIsGone(record))
+        records.compareAndSet(record, quarantined, Records.Condition.hostIsGone(record))
                 .whenCompleteAsync(
                         (outcome, unknown) -> {
                             if (outcome != null && outcome.applied()) {

@@ -78,7 +78,7 @@ public final class ReconcileLoop {
     public record Parts(
             Checks checks,
             Host host,
-            StoreRestore storeRestore,
+            RestoredPartitions restored,
             LostNodes lost,
             TakenNames taken,
             Auditor auditor,
@@ -96,7 +96,7 @@ public final class ReconcileLoop {
         this.time = context.time();
         this.overdueClaims = new OverdueClaims(
                 Reconciler.OVERDUE_MILLIS,
-                context.registry().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
+                context.records().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
         this.thread = context.threads().ownThread("reconcile");
         this.reads = new PassReads(context, thread, this::step);
         checks.areMadeBy(this::look);
@@ -153,14 +153,14 @@ public final class ReconcileLoop {
 
     /** What must happen regularly, also while a pass waits for its records. */
     private void chores() {
-        if (closed || !context.guard().memberRuns()) {
+        if (closed || !context.leases().memberRuns()) {
             return;
         }
         parts.open().answerIfControlHangs();
         directory.repeatAnnouncement();
         parts.host().lookForStuckChildren();
-        if (context.guard().holds()) {
-            context.registry().checkStore();
+        if (context.leases().holds()) {
+            context.records().checkStore();
             context.threads().control().execute(parts.host()::passivateIdle);
         }
     }
@@ -174,20 +174,20 @@ public final class ReconcileLoop {
 
     private void begin() {
         putBack();
-        if (!context.guard().memberRuns()) {
+        if (!context.leases().memberRuns()) {
             over(); // the Hazelcast member has shut down
             return;
         }
         directory.prune();
-        BooleanSupplier trusted = context.guard().beginRead(directory::members);
-        if (!context.guard().holds() || !trusted.getAsBoolean()) {
+        BooleanSupplier trusted = context.takeovers().beginRead(directory::members);
+        if (!context.leases().holds() || !trusted.getAsBoolean()) {
             over(); // the loop is woken when this node gets a lease, or has compared the records
             return;
         }
         Map<Integer, @Nullable String> owners = directory.partitions().look();
         ClusterView view = directory.view();
         addWork(layout.update(view, owners), view);
-        if (!context.guard().isClear(view.members())) {
+        if (!context.takeovers().isClear(view.members())) {
             context.threads().control().execute(() -> parts.assignments().askForClearance(view));
         }
         WorkQueue.Slice slice = takeSlice();
@@ -213,7 +213,7 @@ public final class ReconcileLoop {
             layout = now;
         }
         checks.addAllIfAsked();
-        Set<String> changed = context.registry().takeChanged();
+        Set<String> changed = context.records().takeChanged();
         if (changed == null) {
             checks.partitions(now.mine(), 0, WorkQueue.Urgency.ROUTINE);
         } else {
@@ -224,7 +224,7 @@ public final class ReconcileLoop {
             checks.partitions(now.notOwned(), 0, WorkQueue.Urgency.ROUTINE);
             advanceCursor(view);
         }
-        parts.storeRestore().check(now.mine(), view.members(), sweeps, checks);
+        parts.restored().check(now.mine(), view.members(), sweeps, checks);
     }
 
     private void advanceCursor(ClusterView view) {
@@ -296,7 +296,7 @@ public final class ReconcileLoop {
         if (!trusted.getAsBoolean()) {
             over();
         } else if (pass.see(records, view, listener)) {
-            reads.read(context.registry()::suspects, decide);
+            reads.read(context.records()::suspects, decide);
         } else {
             decide.accept(List.of());
         }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.TakeoverAuthority;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -30,7 +30,7 @@ final class Takeover {
     private final NodeContext context;
     private final Host host;
     private final Claims claims;
-    private final Authority guard;
+    private final TakeoverAuthority guard;
     private final Threads threads;
     private final long answerMillis;
     private final Runnable onCleared;
@@ -54,7 +54,7 @@ final class Takeover {
         this.context = context;
         this.host = host;
         this.claims = claims;
-        this.guard = context.guard();
+        this.guard = context.takeovers();
         this.threads = context.threads();
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.onCleared = onCleared;
@@ -72,7 +72,8 @@ final class Takeover {
      * @param then gets the result later, on the control thread
      */
     void ask(Map<String, Long> names, ClusterView view, Consumer<Answer> then) {
-        if (!guard.memberRuns() || !view.members().equals(context.directory().members())) {
+        if (!context.leases().memberRuns()
+                || !view.members().equals(context.directory().members())) {
             threads.control().execute(() -> then.accept(Answer.askAgain(0)));
             return;
         }

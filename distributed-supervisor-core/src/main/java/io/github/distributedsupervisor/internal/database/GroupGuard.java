@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
@@ -16,10 +15,13 @@ import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -34,6 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,8 @@ public class GroupGuard extends Authority {
     private volatile Group row = Group.NONE;
     private @Nullable Set<String> proposal;
     private long waitUntilMillis;
+    private long resignations;
+    private volatile boolean aloneWithoutDatabase;
     private boolean allHeard;
     private boolean takesChildren;
     private boolean resting;
@@ -73,14 +78,25 @@ public class GroupGuard extends Authority {
      * @param onRole gets each new kind of role; must not block
      */
     public record Setup(
-            String id, GroupStore store, Successors successors, long toleranceMillis, Consumer<NodeRole> onRole) {
+            String id,
+            GroupStore store,
+            StoreSync sync,
+            Successors successors,
+            long toleranceMillis,
+            Consumer<NodeRole> onRole) {
 
         /** With a random id. The address in it is only for people. */
-        public static Setup of(ClusterDatabase database, String address, Consumer<NodeRole> onRole) {
+        public static Setup of(
+                ClusterDatabase database,
+                String address,
+                Function<ChildStore, StoreSync> syncWith,
+                Consumer<NodeRole> onRole) {
             Path locks = database.lockDirectory();
+            String id = String.format("%016x@%s", new SecureRandom().nextLong(), address.replace(' ', '_'));
             return new Setup(
-                    String.format("%016x@%s", new SecureRandom().nextLong(), address.replace(' ', '_')),
+                    id,
                     database.openGroup(),
+                    syncWith.apply(database.fencedFor(id)),
                     locks == null ? Successors.NONE : new LockFiles(locks),
                     database.toleranceMillis(),
                     onRole);
@@ -139,6 +155,9 @@ public class GroupGuard extends Authority {
             if (newer.waitMillis() > 0 || !newer.nodes().containsAll(row.nodes()) || !row.lists(setup.id())) {
                 trust.doubt();
             }
+            if (newer.isRewritten() && row.lists(setup.id())) {
+                setup.sync().wentBack("it had an earlier list of active nodes");
+            }
             row = newer;
             proposal = null;
             waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
@@ -160,7 +179,20 @@ public class GroupGuard extends Authority {
     private void resignIfUnlisted() {
         if (!standing().isListed()) {
             admitted = false;
+            resignations++;
             lease().revoke();
+        }
+    }
+
+    /** Grows whenever this node finds itself outside the list. */
+    synchronized long resignations() {
+        return resignations;
+    }
+
+    /** Notes a beat that the database has had, so that a lower one shows that it went back. */
+    synchronized void counted(Group seen) {
+        if (seen.continues(row)) {
+            row = seen;
         }
     }
 
@@ -294,7 +326,14 @@ public class GroupGuard extends Authority {
 
     @Override
     public boolean isHindered() {
-        return comparisonProblem != null;
+        return comparisonProblem != null || aloneWithoutDatabase;
+    }
+
+    /** While only this node lacks the database, the others start and coordinate the children. Returns whether that is news. */
+    boolean setAloneWithoutDatabase(boolean alone) {
+        boolean news = aloneWithoutDatabase != alone;
+        aloneWithoutDatabase = alone;
+        return news;
     }
 
     /** Why the last comparison with the store has failed; null when it has not. */
@@ -307,7 +346,7 @@ public class GroupGuard extends Authority {
         comparisonProblem = problem;
     }
 
-    synchronized void gridWasCleared() {
+    synchronized void invalidateMap() {
         trust.doubt();
     }
 

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.ListChanges;
+import io.github.distributedsupervisor.internal.group.LoneOutage;
 import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.group.Successors;
@@ -43,6 +44,7 @@ final class GroupKeeper {
     private final GroupStore store;
     private final Successors successors;
     private final ListChanges changes;
+    private final LoneOutage outage;
     private final StandbyWatch watch = new StandbyWatch();
     private final Timer thread;
     private final Executor database;
@@ -50,6 +52,7 @@ final class GroupKeeper {
     private final CompletableFuture<Boolean> unlisted = new CompletableFuture<>();
 
     private Announced announced = new Announced(Group.NONE.term(), false, false);
+    private long heartbeats;
     private boolean busy;
     private boolean again;
     /** Whether a statement that would list this standby may still be executed. */
@@ -75,6 +78,7 @@ final class GroupKeeper {
         this.successors = guard.setup.successors();
         this.changes = guard.changes;
         this.periodMillis = Math.max(1, guard.lease().length().toMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
+        this.outage = new LoneOutage(guard.lease().length().toMillis());
         this.thread = context.threads().ownThread("group");
         this.database = context.threads().ownThread("database");
         this.records = new RecordCheck(context, guard, () -> {
@@ -129,8 +133,7 @@ final class GroupKeeper {
     void close() {
         closed = true;
         database.execute(() -> {
-            successors.end(!unlisted.isDone());
-            store.close();
+            successors.end();
         });
     }
 
@@ -145,6 +148,7 @@ final class GroupKeeper {
                 context.directory().electorate();
                 guard.rests(context.directory().state() == NodeState.RESTING);
                 announce();
+                checkOutage();
                 records.check(!parts.keeper().isSuspended());
             }
             guard.roles.report();
@@ -157,12 +161,31 @@ final class GroupKeeper {
         }
     }
 
+    private void checkOutage() {
+        boolean alone = outage.see(
+                        guard.roles.databaseFails(),
+                        guard.members().peers(),
+                        context.time().millis())
+                && guard.isAdmitted();
+        if (guard.setAloneWithoutDatabase(alone)) {
+            if (alone) {
+                LOG.warn(
+                        "other nodes reach the database and this one does not, so they get its durable children and all new ones");
+            }
+            context.directory().announceAnew();
+            parts.children().reconcile().run();
+        }
+        if (alone && guard.holds()) {
+            parts.children().handOffDurable().run();
+        }
+    }
+
     private void announce() {
         Standing self = guard.standing();
         Announced before = announced;
         announced = new Announced(self.row().term(), self.isListed(), guard.isAdmitted());
         if (announced.listed() != before.listed()) {
-            context.registry().dropUnsaved(); // a standby saves nothing, also not later
+            guard.setup.sync().dropUnsaved(); // a standby saves nothing, also not later
         }
         if (announced.admitted() != before.admitted()) {
             context.directory().announceAnew();
@@ -223,6 +246,7 @@ final class GroupKeeper {
             return;
         }
         guard.beaten(sent);
+        guard.counted(before.row().withBeat(before.row().beat() + 1));
         parts.keeper().extend(sent);
         Standing self = guard.standing();
         if (!self.row().isSameChange(before.row()) || parts.keeper().isSuspended()) {
@@ -238,13 +262,16 @@ final class GroupKeeper {
                         context.time().millis());
         if (nodes != null) {
             propose(self, nodes);
+        } else if (++heartbeats % LeaseKeeper.ROUNDS_PER_LEASE == 0
+                && self.row().nodes().size() > 1) {
+            call(store::read, guard::counted); // the heartbeats of the others count too
         }
     }
 
     private boolean mayLeave() {
         return !works
                 && parts.children().areGone().getAsBoolean()
-                && (closes || context.registry().storeReport().unsaved() == 0);
+                && (closes || context.records().storeReport().unsaved() == 0);
     }
 
     /** The Hazelcast member has ended. Lets a standby take over as soon as the children have stopped. */
@@ -284,21 +311,20 @@ final class GroupKeeper {
         call(store::read, row -> {
             if (row.term() > self.row().term()) {
                 guard.learn(row);
-            } else if (!row.isSameChange(self.row())
-                    && guard.term() == self.row().term()) {
+            } else if (!row.continues(self.row()) && guard.term() == self.row().term()) {
                 writeAgain(self, row);
             }
         });
     }
 
     private void writeAgain(Standing self, Group outdated) {
-        LOG.error(
-                "the database has lost or changed the list of active nodes of term {}; this node writes it again. If"
-                        + " the database has failed over, use synchronous replication: children can run twice otherwise",
-                self.row().term());
+        guard.setup
+                .sync()
+                .wentBack("it has lost or changed the list of active nodes of term "
+                        + self.row().term());
         Set<String> nodes =
                 Objects.requireNonNullElse(self.proposal(), self.row().nodes());
-        Group next = next(self.row(), nodes, self, true);
+        Group next = next(self.row(), nodes, self, true).rewritten();
         write(next, () -> outdated.equals(Group.NONE) ? store.insert(next) : store.replace(outdated, next));
     }
 

@@ -4,15 +4,19 @@ import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.store.StoreCalls;
+import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -21,8 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps outdated records out of the decisions of this node. Compares all records with the store whenever {@link
- * RecordTrust} asks for it. Clears the grid of a standby, whose old records would otherwise outlive their tombstones
- * and bring children back in a merge.
+ * RecordTrust} asks for it. Old records must not outlive their tombstones, or a merge would bring children back. So a
+ * standby clears its map. A listed node that cannot find out whether it was dropped may have the only copy of a change,
+ * so it sets the records aside until it knows.
  */
 final class RecordCheck {
 
@@ -41,6 +46,13 @@ final class RecordCheck {
     private final Lease recent;
     private final Lease recentInDoubt;
     private final AtomicBoolean underWay = new AtomicBoolean();
+    /** The records that were taken out of the map, each with the {@link GroupGuard#resignations} at that time. */
+    private final Queue<Aside> aside = new ConcurrentLinkedQueue<>();
+
+    private record Aside(ChildRecord record, long resignations) {}
+
+    private volatile boolean mapIsSetAside;
+
     /** Only the task that is under way uses it. */
     private int failures;
 
@@ -51,10 +63,10 @@ final class RecordCheck {
         this.onDone = onDone;
         this.recent = guard.lease().another(OLDEST);
         this.recentInDoubt = guard.lease().another(OLDEST_IN_DOUBT);
-        gridIsRecent();
+        mapIsRecent();
     }
 
-    private void gridIsRecent() {
+    private void mapIsRecent() {
         recent.renew(recent.now());
         recentInDoubt.renew(recent.now());
     }
@@ -62,9 +74,19 @@ final class RecordCheck {
     /** @param atRest false while this node joins another cluster */
     void check(boolean atRest) {
         if (guard.standing().isListed() ? !guard.lease().isOver() : guard.isWithActiveNode()) {
-            gridIsRecent();
+            mapIsRecent();
         }
         if (!atRest || underWay.get()) {
+            return;
+        }
+        if (mayBeDropped()) {
+            if (!mapIsSetAside) {
+                run(this::setAside);
+            }
+            return;
+        }
+        if (mapIsSetAside || !aside.isEmpty()) {
+            run(this::putBack);
             return;
         }
         Consumer<Set<String>> compared =
@@ -78,7 +100,7 @@ final class RecordCheck {
 
     private boolean compare(Consumer<Set<String>> compared) throws InterruptedException {
         try {
-            int copied = context.registry().compareWithStore(ownPartitionsFirst());
+            int copied = guard.setup.sync().compare(ownPartitionsFirst(), StoreSync.Rule.LATER_WINS);
             if (copied > 0) {
                 LOG.info("{} records of children restored from the store", copied);
             }
@@ -89,9 +111,9 @@ final class RecordCheck {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            // a single failure of the grid only means that another member was lost
+            // a single failure of the map only means that another member was lost
             if (e instanceof RecordStoreException || ++failures >= MOST_FAILURES) {
-                guard.comparisonEnded(StoreCalls.explain(e));
+                guard.comparisonEnded(LogText.explain(e));
             }
             LOG.debug("cannot compare the records with the store", e);
             return false;
@@ -107,58 +129,88 @@ final class RecordCheck {
         return List.copyOf(keys);
     }
 
-    /** Whether the grid must be cleared, because the children run in another cluster or may do so. Any thread. */
+    /** Whether this is a standby whose map must be cleared, because the children run in another cluster. Any thread. */
     boolean isTooOld() {
         Standing self = guard.standing();
-        Set<String> missing = guard.missing();
-        return guard.members().allHeard()
-                && (self.isListed()
-                        ? recentInDoubt.isOver() && !missing.isEmpty()
-                        : recent.isOver() && missing.equals(self.row().nodes()));
+        return !self.isListed()
+                && recent.isOver()
+                && guard.members().allHeard()
+                && guard.missing().equals(self.row().nodes());
     }
 
-    /** Clears the grid if it is too old to be merged into another one. Any thread. */
+    /** Whether this node has had no lease for long, and other nodes may have gone on without it. */
+    private boolean mayBeDropped() {
+        return recentInDoubt.isOver()
+                && guard.standing().isListed()
+                && !(guard.members().allHeard() && guard.missing().isEmpty());
+    }
+
+    private boolean setAside() throws Exception {
+        long resignations = guard.resignations();
+        guard.invalidateMap();
+        guard.setup.sync().takeOut(ownPartitionsFirst(), record -> aside.add(new Aside(record, resignations)));
+        mapIsSetAside = true;
+        return true;
+    }
+
+    /** Discards the records if this node was dropped meanwhile. */
+    private boolean putBack() throws Exception {
+        mapIsSetAside = false;
+        for (Aside each = aside.peek(); each != null; each = aside.peek()) {
+            if (each.resignations() == guard.resignations()) {
+                guard.setup.sync().putBack(each.record());
+            }
+            aside.remove();
+        }
+        guard.invalidateMap();
+        return true;
+    }
+
+    /** Empties the map if it is too old to be merged into another one. Any thread. */
     CompletableFuture<Boolean> beforeMerge() {
+        if (!isTooOld() && !recentInDoubt.isOver()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Callable<Boolean> task = guard.standing().isListed() ? this::setAside : this::clear;
         try {
-            return isTooOld() || recentInDoubt.isOver()
-                    ? CompletableFuture.supplyAsync(
-                            this::clear, context.threads().store())
-                    : CompletableFuture.completedFuture(false);
+            return CompletableFuture.supplyAsync(
+                    () -> attempt(task), context.threads().store());
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     private boolean clear() {
-        context.registry().clearGrid();
-        guard.gridWasCleared();
-        gridIsRecent();
+        guard.setup.sync().clearMap();
+        guard.invalidateMap();
+        mapIsRecent();
         return true;
     }
 
     private void run(Callable<Boolean> task) {
         underWay.set(true);
         try {
-            context.threads().store().execute(() -> attempt(task));
+            context.threads().store().execute(() -> {
+                boolean done = attempt(task);
+                underWay.set(false);
+                if (done) {
+                    onDone.run();
+                }
+            });
         } catch (RejectedExecutionException e) {
             underWay.set(false);
             LOG.debug("no thread for the store is free; the next turn tries again", e);
         }
     }
 
-    private void attempt(Callable<Boolean> task) {
-        boolean done = false;
+    private static boolean attempt(Callable<Boolean> task) {
         try {
-            done = task.call();
+            return task.call();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) { // an error too, because the next turn must try again
-            FatalError.survived(LOG, "checking the records of the grid", e);
-        } finally {
-            underWay.set(false);
+            FatalError.survived(LOG, "checking the records of the map", e);
         }
-        if (done) {
-            onDone.run();
-        }
+        return false;
     }
 }

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.database;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.store.StoreCalls;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -44,6 +43,10 @@ final class Roles {
         this.time = time;
     }
 
+    boolean databaseFails() {
+        return databaseProblem != null;
+    }
+
     boolean isSettled() {
         return settled.isDone();
     }
@@ -63,7 +66,7 @@ final class Roles {
     /** @param failure null when the last statement has succeeded */
     void databaseAnswered(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        String problem = cause == null ? null : StoreCalls.explain(cause);
+        String problem = cause == null ? null : LogText.explain(cause);
         if (problem != null) {
             watched = null;
         }
@@ -187,7 +190,8 @@ final class Roles {
                 : watch.neededMillis();
         String cause = "the database lists " + addresses(self.row().nodes()) + " as active, and none of them is in its"
                 + " cluster. If they should be, check that these addresses reach each other, with the same Hazelcast"
-                + " version and certificates. It takes over when they stop, or ";
+                + " version and certificates. If the database is a backup or a copy, and those nodes do not use it,"
+                + " accept their loss (acceptLostNodes, also in the console). It takes over when they stop, or ";
         if (needed == Group.FOREVER) {
             return standby(self, null, cause + "when an operator accepts their loss");
         }

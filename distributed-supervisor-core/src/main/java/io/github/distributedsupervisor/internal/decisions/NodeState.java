@@ -13,7 +13,7 @@ public enum NodeState {
      */
     EVICTING,
     /**
-     * The control thread of the node hangs, or it cannot compare its records with the database. Its children keep
+     * The control thread of the node hangs, or it cannot use the database. Its children keep
      * running, but no child can move to or from the node, and it does not coordinate.
      */
     HANGING,

@@ -188,7 +188,7 @@ final class PoisonCheck {
         if (!record.underSuspicion()) {
             return ranMillis(record) == null ? Decision.START : Decision.SUSPECT;
         }
-        long waited = now - record.changedAt();
+        long waited = Math.abs(now - record.changedAt()); // an earlier cluster may have had a faster clock
         if (isPoison(record)) {
             return waited < QUARANTINE_DELAY_MILLIS ? Decision.WAIT : Decision.QUARANTINE;
         }

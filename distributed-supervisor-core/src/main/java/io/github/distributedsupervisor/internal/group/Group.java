@@ -23,6 +23,9 @@ public record Group(long term, long beat, Set<String> nodes, long waitMillis, lo
     /** Stands for a row that does not exist, or is not known yet. */
     public static final Group NONE = new Group(-1, 0, Set.of(), 0, 0, 0);
 
+    /** The first beat of a list that replaces one which the database has lost. No term counts so far by itself. */
+    private static final long REWRITTEN = 1L << 40;
+
     public Group {
         nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
@@ -46,5 +49,23 @@ public record Group(long term, long beat, Set<String> nodes, long waitMillis, lo
     /** Whether both rows come from the same change. */
     public boolean isSameChange(Group other) {
         return term == other.term && nodes.equals(other.nodes);
+    }
+
+    public Group withBeat(long newBeat) {
+        return new Group(term, newBeat, nodes, waitMillis, leaseMillis, toleranceMillis);
+    }
+
+    /** The same change, marked so that all its nodes learn that the database went back. Earlier releases ignore the mark. */
+    public Group rewritten() {
+        return withBeat(REWRITTEN);
+    }
+
+    public boolean isRewritten() {
+        return beat >= REWRITTEN;
+    }
+
+    /** Whether this is the same change as an earlier row, and has lost none of its beats. */
+    public boolean continues(Group earlier) {
+        return isSameChange(earlier) && beat >= earlier.beat;
     }
 }

@@ -13,7 +13,7 @@ public interface GroupStore {
     /** The row; {@link Group#NONE} when there is none. */
     Group read();
 
-    /** Adds one to the beat if the row has this term and these nodes. Returns whether it had. */
+    /** Adds one to the beat if the row {@linkplain Group#continues continues} this one. Returns whether it did. */
     boolean beat(Group expected);
 
     /** Writes all values of {@code next} if the row has the expected term and nodes. Returns whether it had. */
@@ -27,7 +27,4 @@ public interface GroupStore {
 
     /** Whether the store has a record of any child of this supervisor. */
     boolean hasChildren();
-
-    /** Frees the connection. No call follows. */
-    void close();
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -22,13 +23,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Each node locks a file that is named after its id, and the operating system frees the lock when the process ends. So
- * a node is dead when its file exists and can be locked. For one thread.
+ * a node is dead when its file exists and can be locked. The file stays after a normal stop too, because a backup
+ * of the database may list the node. For one thread.
  */
 public final class LockFiles implements Successors {
 
     private static final Logger LOG = LoggerFactory.getLogger(LockFiles.class);
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.lock");
-    private static final Duration KEPT = Duration.ofDays(7);
+    private static final Duration KEPT = Duration.ofDays(35);
 
     /**
      * The files that this process has locked, by their real paths. They are never opened a second time, because closing any channel
@@ -57,7 +59,8 @@ public final class LockFiles implements Successors {
             LOCKED.put(file, channel);
             channel.lock();
         } catch (IOException | RuntimeException e) {
-            end(false);
+            end();
+            deleteOwnFile();
             LOG.warn(
                     "cannot lock a file in {}: {}. After a crash of all nodes, the next one waits for the outage"
                             + " tolerance. Set cluster.lock-directory to a local folder that this process can write",
@@ -66,6 +69,17 @@ public final class LockFiles implements Successors {
             return;
         }
         deleteOldFiles();
+    }
+
+    /** A file without a lock would say that this node is dead. */
+    private void deleteOwnFile() {
+        try {
+            if (own != null) {
+                Files.deleteIfExists(own);
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot delete {}", own, e);
+        }
     }
 
     private void deleteOldFiles() {
@@ -120,18 +134,18 @@ public final class LockFiles implements Successors {
     }
 
     @Override
-    public void end(boolean listed) {
+    public void end() {
         Path file = own;
         if (file == null) {
             return;
         }
         synchronized (LOCKED) {
             try (FileChannel locked = LOCKED.remove(file)) {
-                if (locked != null && !listed) {
-                    Files.deleteIfExists(file);
+                if (locked != null) {
+                    Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
                 }
             } catch (IOException e) {
-                LOG.debug("cannot delete {}", file, e);
+                LOG.debug("cannot release {}", file, e);
             }
         }
     }

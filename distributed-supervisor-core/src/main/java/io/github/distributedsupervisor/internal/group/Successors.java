@@ -12,10 +12,6 @@ public interface Successors {
     /** Called once, before this node can be listed. May block. */
     default void begin(String self) {}
 
-    /**
-     * Called when this node will never renew a lease again.
-     *
-     * @param listed whether the list may still name it
-     */
-    default void end(boolean listed) {}
+    /** Called when this node will never renew a lease again. */
+    default void end() {}
 }

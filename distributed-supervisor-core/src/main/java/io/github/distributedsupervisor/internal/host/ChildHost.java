@@ -19,7 +19,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -76,7 +76,7 @@ public class ChildHost implements Host, ProcessOwner {
     public final ChildStops stops;
     final DueRuns dueRuns;
     private final ColdStart coldStart = new ColdStart();
-    private final Records records;
+    private final RecordChanges records;
     private boolean refusesNew;
     private final ConfirmedChanges confirmed;
 
@@ -86,7 +86,7 @@ public class ChildHost implements Host, ProcessOwner {
      * @param processes creates the process for a record, without starting it
      */
     public record Parts(
-            Records records,
+            RecordChanges records,
             BiFunction<String, NodeRequest, CompletableFuture<?>> peers,
             BiFunction<ChildRecord, Mailbox, RunningChild> processes,
             EventDispatcher events,
@@ -135,7 +135,8 @@ public class ChildHost implements Host, ProcessOwner {
         this.dueRuns =
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
-        this.confirmed = new ConfirmedChanges(this, threads, parts.limits().quorum());
+        this.confirmed =
+                new ConfirmedChanges(this, records, threads, parts.limits().quorum());
     }
 
     // ---- any thread

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -29,7 +29,7 @@ public final class ChildStops {
 
     public final HandOffQueue queue;
 
-    private final Records records;
+    private final RecordChanges records;
     private final ChildHost host;
     private final BiFunction<String, NodeRequest, CompletableFuture<?>> peers;
     private final ControlThread threads;

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -18,13 +19,15 @@ final class ConfirmedChanges {
     private static final long STORE_RETRY_MILLIS = 500;
 
     private final ChildHost host;
+    private final RecordChanges records;
     private final ControlThread threads;
     private final boolean insistsOnBackups;
     private volatile Supplier<CompletableFuture<@Nullable Void>> confirmation =
             () -> CompletableFuture.completedFuture(null);
 
-    ConfirmedChanges(ChildHost host, ControlThread threads, boolean insistsOnBackups) {
+    ConfirmedChanges(ChildHost host, RecordChanges records, ControlThread threads, boolean insistsOnBackups) {
         this.host = host;
+        this.records = records;
         this.threads = threads;
         this.insistsOnBackups = insistsOnBackups;
     }
@@ -41,54 +44,67 @@ final class ConfirmedChanges {
 
     /** Changes the record of a child. The future tells where the change is saved. Any thread. */
     CompletableFuture<Checkpoint> change(RunningChild process, UnaryOperator<ChildRecord> change) {
-        return submit(process, change, new Demand(insistsOnBackups, false));
+        return submit(new Change(process, change, insistsOnBackups, false, new CompletableFuture<>()));
     }
 
-    /** Like {@link #change}, but writes again until the backups have it, and the store if that is demanded. The
+    /** Like {@link #change}, but waits until the backups have it, and the store if that is demanded. The
      * caller limits the time by completing the future. */
     CompletableFuture<Checkpoint> commit(RunningChild process, UnaryOperator<ChildRecord> change, boolean stored) {
-        return submit(process, change, new Demand(true, stored));
+        return submit(new Change(process, change, true, stored, new CompletableFuture<>()));
     }
 
-    private record Demand(boolean backups, boolean store) {}
-
-    private CompletableFuture<Checkpoint> submit(
-            RunningChild process, UnaryOperator<ChildRecord> change, Demand demand) {
-        CompletableFuture<Checkpoint> written = new CompletableFuture<>();
-        threads.control().execute(() -> write(process, change, demand, written));
-        return written;
-    }
-
-    private void write(
+    /** A change, what it waits for, and the future of its caller. */
+    private record Change(
             RunningChild process,
-            UnaryOperator<ChildRecord> change,
-            Demand demand,
+            UnaryOperator<ChildRecord> update,
+            boolean needsBackups,
+            boolean needsStore,
             CompletableFuture<Checkpoint> written) {
-        Runnable replaced =
-                () -> written.completeExceptionally(new IllegalStateException("this instance was replaced"));
-        HostedChild child = host.find(process.name());
-        if (child == null || !child.isCurrent(process)) {
-            replaced.run();
-            return;
+
+        void replaced() {
+            written.completeExceptionally(new IllegalStateException("this instance was replaced"));
         }
-        host.change(
-                child,
-                change,
-                () -> {
-                    host.dueRuns.setAlarm(child);
-                    if (demand.store() && !child.stored) {
-                        threads.control().after(STORE_RETRY_MILLIS, () -> {
-                            if (!written.isDone()) {
-                                write(process, change, demand, written);
-                            }
-                        });
-                    } else if (child.backedUp || !demand.backups() || written.isDone()) {
-                        confirm(child.stored ? Checkpoint.STORED : Checkpoint.IN_CLUSTER, written);
-                    } else {
-                        write(process, change, demand, written);
-                    }
-                },
-                replaced);
+    }
+
+    private CompletableFuture<Checkpoint> submit(Change change) {
+        threads.control().execute(() -> write(change));
+        return change.written();
+    }
+
+    private void write(Change change) {
+        HostedChild child = host.find(change.process().name());
+        if (child == null || !child.isCurrent(change.process())) {
+            change.replaced();
+        } else {
+            host.change(child, change.update(), () -> inMap(change, child), change::replaced);
+        }
+    }
+
+    private void inMap(Change change, HostedChild child) {
+        host.dueRuns.setAlarm(child);
+        if (change.needsBackups() && !child.backedUp) {
+            writeAgain(change);
+        } else if (change.needsStore() && !child.stored) {
+            var unused = records.whenStored(child.record())
+                    .thenAcceptAsync(stored -> inStore(change, stored), threads.control());
+        } else {
+            confirm(child.stored ? Checkpoint.STORED : Checkpoint.IN_CLUSTER, change.written());
+        }
+    }
+
+    /** After a save that was superseded or refused, the next change of the map shows whether the instance was replaced. */
+    private void inStore(Change change, boolean stored) {
+        if (stored) {
+            confirm(Checkpoint.STORED, change.written());
+        } else {
+            threads.control().after(STORE_RETRY_MILLIS, () -> writeAgain(change));
+        }
+    }
+
+    private void writeAgain(Change change) {
+        if (!change.written().isDone()) {
+            write(change);
+        }
     }
 
     /**

@@ -25,7 +25,7 @@ public final class RecordRepair {
     public void handOff(ChildRecord record) {
         boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the store has a newer state
         if (!putAway && host.renounce(record)) {
-            context.registry()
+            context.records()
                     .compareAndSet(
                             record, record.released(null, null, context.time().epochMillis()));
         }
@@ -37,7 +37,7 @@ public final class RecordRepair {
         if (child == null || !child.settled() || child.record().incarnation() != incarnation) {
             return;
         }
-        context.registry()
+        context.records()
                 .readUntilAnswered(name)
                 .whenCompleteAsync(
                         (record, failure) -> {

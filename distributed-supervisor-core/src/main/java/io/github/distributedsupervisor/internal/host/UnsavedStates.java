@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,7 +106,7 @@ public final class UnsavedStates {
         kept.values().stream()
                 .filter(each -> each.record().spec().restart() != Restart.TEMPORARY)
                 .filter(each -> now - each.sinceMillis() < SAVED_MILLIS)
-                .forEach(each -> context.registry()
+                .forEach(each -> context.records()
                         .saveState(each.record(), each.state(), context.time().epochMillis()));
     }
 
@@ -113,9 +114,11 @@ public final class UnsavedStates {
     public void settle() {
         settleAgain();
         long now = context.time().millis();
-        settlingTime.possible(!host.fencing.isOn(), now);
-        if (host.fencing.isOn()) {
-            return; // during a split, this node may read outdated records
+        BooleanSupplier current = context.takeovers().beginRead(context.directory()::members);
+        boolean possible = !host.fencing.isOn() && current.getAsBoolean();
+        settlingTime.possible(possible, now);
+        if (!possible) {
+            return; // during a split, or before the comparison with the store, records may be outdated or missing
         }
         for (Map.Entry<String, Kept> each : List.copyOf(kept.entrySet())) {
             String name = each.getKey();
@@ -123,11 +126,11 @@ public final class UnsavedStates {
                 forget(name);
                 continue;
             }
-            context.registry()
+            context.records()
                     .read(name)
                     .whenCompleteAsync(
                             (record, failure) -> {
-                                if (failure == null) {
+                                if (failure == null && current.getAsBoolean()) {
                                     settle(name, record);
                                 }
                             },

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RegistryWhereabouts implements Whereabouts {
 
     private final NodeDirectory directory;
-    private final Registry registry;
+    private final Records records;
     private final ChildHost host;
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
@@ -29,13 +29,13 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     public RegistryWhereabouts(
             NodeDirectory directory,
-            Registry registry,
+            Records records,
             ChildHost host,
             ChildTypes types,
             BooleanSupplier cutOff,
             Function<String, CompletableFuture<NodeReply>> wake) {
         this.directory = directory;
-        this.registry = registry;
+        this.records = records;
         this.host = host;
         this.types = types;
         this.cutOff = cutOff;
@@ -58,7 +58,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
         boolean wasCutOff = cutOff.getAsBoolean();
-        return registry.read(name)
+        return records.read(name)
                 .thenComposeAsync(
                         record -> record == null && (wasCutOff || cutOff.getAsBoolean())
                                 // this node has lost contact with the others, so the record may exist there; the

@@ -102,7 +102,7 @@ public record ChildRecord(
     }
 
     /** The estimated size of the parts that can be large. */
-    int bytes() {
+    public int bytes() {
         return spec.arguments().length
                 + (state == null ? 0 : state.length)
                 + RUN_BYTES * spec.runs().size()
@@ -148,7 +148,7 @@ public record ChildRecord(
     }
 
     /** Guards each write, because it would destroy what an outline leaves out. */
-    ChildRecord requireWhole() {
+    public ChildRecord requireWhole() {
         if (isOutline()) {
             throw new IllegalArgumentException("the record of child '" + name()
                     + "' was read without its state or arguments; read it by its name before it is written");
@@ -161,7 +161,7 @@ public record ChildRecord(
     }
 
     /** Whether the same instance runs in both records, with the same pin. This is so after a checkpoint or a run. */
-    boolean continuesRunOf(ChildRecord before) {
+    public boolean continuesRunOf(ChildRecord before) {
         return phase == Phase.RUNNING
                 && before.phase == Phase.RUNNING
                 && incarnation == before.incarnation
@@ -170,7 +170,7 @@ public record ChildRecord(
     }
 
     /** Whether this is the end of a start that was not the first one of the child. */
-    boolean runsAgainAfter(ChildRecord before) {
+    public boolean runsAgainAfter(ChildRecord before) {
         return phase == Phase.RUNNING && before.phase != Phase.RUNNING && before.established;
     }
 
@@ -208,7 +208,7 @@ public record ChildRecord(
      *
      * @param why what is wrong and what to do
      */
-    static ChildRecord unreadable(String name, String why) {
+    public static ChildRecord unreadable(String name, String why) {
         Instant now = Instant.now();
         ChildFailure failure = new ChildFailure(now, 0, UNREADABLE, why, "");
         return new ChildRecord(
@@ -412,7 +412,7 @@ public record ChildRecord(
         return with(incarnation, ran, state, history);
     }
 
-    ChildRecord withRevision(long newRevision) {
+    public ChildRecord withRevision(long newRevision) {
         return numbered(newRevision, changeId, incarnation);
     }
 

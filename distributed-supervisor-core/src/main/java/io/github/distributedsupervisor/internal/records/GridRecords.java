@@ -85,8 +85,7 @@ final class GridRecords {
      * Changes a record with {@link CompareAndSet}. If the answer is lost, reads the record to find out whether the
      * change was applied.
      */
-    CompletableFuture<Outcome> change(
-            @Nullable ChildRecord expected, ChildRecord update, Registry.Condition condition) {
+    CompletableFuture<Outcome> change(@Nullable ChildRecord expected, ChildRecord update, Records.Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         change(expected, update, condition, result, false);
         return result;
@@ -94,7 +93,7 @@ final class GridRecords {
 
     /** Creates a new record. Fails when the member that should keep it does not have this library. */
     CompletableFuture<Outcome> create(
-            @Nullable ChildRecord previous, ChildRecord created, Registry.Condition condition) {
+            @Nullable ChildRecord previous, ChildRecord created, Records.Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         change(previous, created, condition, result, true);
         return result;
@@ -103,7 +102,7 @@ final class GridRecords {
     private void change(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Registry.Condition condition,
+            Records.Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail) {
         CompareAndSet change = new CompareAndSet(expected, update, condition);
@@ -122,7 +121,7 @@ final class GridRecords {
     private void settle(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Registry.Condition condition,
+            Records.Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail,
             @Nullable Throwable refusal) {

@@ -27,7 +27,7 @@ public final class Outcome implements RegistrySerialization.Numbered {
     }
 
     /** A copy that says whether the store has the record. */
-    Outcome stored(boolean inStore) {
+    public Outcome stored(boolean inStore) {
         Outcome outcome = new Outcome(applied, current);
         outcome.stored = inStore;
         outcome.backedUp = backedUp;

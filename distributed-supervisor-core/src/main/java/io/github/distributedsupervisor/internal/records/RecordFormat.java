@@ -19,7 +19,7 @@ import java.io.UncheckedIOException;
  * Reads and writes a {@link ChildRecord}, in the same format for the grid and for stores. The format begins with its
  * version. Stores keep records for a long time, so every new version must be able to read all earlier ones.
  */
-final class RecordFormat {
+public final class RecordFormat {
 
     /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 8. */
     static final byte VERSION = 2;
@@ -32,7 +32,7 @@ final class RecordFormat {
 
     private RecordFormat() {}
 
-    static byte[] toBytes(ChildRecord record) {
+    public static byte[] toBytes(ChildRecord record) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             write(record, new DataOutputStream(bytes));
@@ -42,7 +42,7 @@ final class RecordFormat {
         return bytes.toByteArray();
     }
 
-    static ChildRecord fromBytes(byte[] bytes) throws IOException {
+    public static ChildRecord fromBytes(byte[] bytes) throws IOException {
         return read(new DataInputStream(new ByteArrayInputStream(bytes)));
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *       can look newer.
  * </ul>
  */
-final class RecordMerge {
+public final class RecordMerge {
 
     private RecordMerge() {}
 
@@ -27,7 +27,7 @@ final class RecordMerge {
      * @param merging the record of the smaller side, whose children have stopped
      * @param quorum whether children run only with a quorum
      */
-    static ChildRecord merge(@Nullable ChildRecord existing, ChildRecord merging, boolean quorum) {
+    public static ChildRecord merge(@Nullable ChildRecord existing, ChildRecord merging, boolean quorum) {
         if (existing == null) {
             // its host may be on the larger side and still run it, or on a third side; if the host is gone, another
             // node claims the child

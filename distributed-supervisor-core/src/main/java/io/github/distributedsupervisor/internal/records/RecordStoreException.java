@@ -9,7 +9,7 @@ public final class RecordStoreException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    RecordStoreException(String message, Throwable cause) {
+    public RecordStoreException(String message, Throwable cause) {
         super(message, cause);
     }
 

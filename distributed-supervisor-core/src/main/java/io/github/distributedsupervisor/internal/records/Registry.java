@@ -6,74 +6,33 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
-import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.internal.group.FencedStore;
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.spi.ChildStore;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes the records of one supervisor, in the grid and in the store. Methods for one record do not block;
+ * Reads and changes the records of one supervisor in the Hazelcast map. Methods for one record do not block;
  * their futures complete on the given executor. Methods for many records block, and return an
  * {@linkplain ChildRecord#isOutline outline} for a large record.
  */
-public class Registry implements Records {
+public final class Registry {
 
     private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
-    private final @Nullable StoreClient stored;
-    /** Only the host may, because the grid refuses its writes only when another node has overtaken them. */
-    private final Predicate<ChildRecord> savesAhead;
-
-    private final Executor executor;
+    private final HazelcastInstance hazelcast;
     private final GridRecords grid;
     private final ManyRecords all;
     private final int backups;
     private final RegistryMap.Changes changes;
     private long changesTaken;
 
-    /**
-     * Where the records are kept.
-     *
-     * @param store the store behind the grid; null for none
-     * @param storeThreads runs the calls of the store, which may block
-     */
+    /** Where the records are kept. */
     public record Place(
-            HazelcastInstance hazelcast,
-            MapAccess access,
-            String supervisor,
-            int backupCount,
-            @Nullable ChildStore store,
-            Executor storeThreads,
-            Time time) {}
-
-    /**
-     * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is
-     * the member that has the partition of the record.
-     *
-     * @param present the ids of members that it must see
-     * @param absent the ids of members that it must not see
-     */
-    public record Condition(Set<String> present, Set<String> absent) {
-
-        public static final Condition NONE = new Condition(Set.of(), Set.of());
-
-        /** The host of this record must not be a member. */
-        public static Condition hostIsGone(ChildRecord record) {
-            return new Condition(Set.of(), record.host() == null ? Set.of() : Set.of(record.host()));
-        }
-    }
+            HazelcastInstance hazelcast, MapAccess access, String supervisor, int backupCount, boolean stored) {}
 
     /**
      * @param executor completes futures
@@ -81,20 +40,13 @@ public class Registry implements Records {
      * @param stopped when true, failed reads are no longer repeated
      */
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
-        HazelcastInstance hazelcast = place.hazelcast();
-        ChildStore store = place.store();
-        this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), store != null);
+        this.hazelcast = place.hazelcast();
+        this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), place.stored());
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
-        String node = hazelcast.getCluster().getLocalMember().getAddress().toString();
+
         this.all = new ManyRecords(map, partitions);
-        this.stored = store == null
-                ? null
-                : new StoreClient(store, all::whole, node, place.storeThreads(), timer, place.time());
-        this.savesAhead = record -> store instanceof FencedStore
-                && record.hostedBy(
-                        hazelcast.getCluster().getLocalMember().getUuid().toString());
-        this.executor = executor;
+
         this.grid = new GridRecords(map, place.access(), executor, timer, stopped);
         this.changes = RegistryMap.changes(hazelcast);
     }
@@ -109,7 +61,7 @@ public class Registry implements Records {
 
     /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
     public boolean losesRecordsWith(int lostBackups) {
-        return lostBackups >= backups && !isStored();
+        return lostBackups >= backups;
     }
 
     /** Reads a record, which may be a tombstone. */
@@ -122,40 +74,26 @@ public class Registry implements Records {
         return grid.readUntilAnswered(name);
     }
 
-    @Override
-    public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
-        return compareAndSet(expected, update, Condition.NONE);
-    }
-
     /**
      * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the
-     * record to find out whether the change was applied. The future completes when the grid has the record. With a
-     * store, it also waits for the store, but only for a short time: see {@link Outcome#stored}.
-     *
-     * <p>A child that runs again does not wait for the store, because the store can restore it without this change.
-     *
-     * <p>A {@link FencedStore} gets a checkpoint or a run at the same time as the grid, because the later change wins
-     * when they are compared. In a split the grid waits for its backups, and the other side would repeat the run.
+     * record to find out whether the change was applied.
      */
     public CompletableFuture<Outcome> compareAndSet(
-            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
-        if (stored != null && expected != null && update.continuesRunOf(expected) && savesAhead.test(expected)) {
-            CompletableFuture<Boolean> saved = stored.save(CompareAndSet.resultOf(expected.revision(), update));
-            return save(grid.change(expected, update, condition), (store, record) -> saved);
-        }
-        boolean waits = expected == null || !update.runsAgainAfter(expected);
-        return save(grid.change(expected, update, condition), (store, record) -> {
-            CompletableFuture<Boolean> saved = store.save(record);
-            return waits ? saved : CompletableFuture.completedFuture(false);
-        });
+            @Nullable ChildRecord expected, ChildRecord update, Records.Condition condition) {
+        return grid.change(expected, update, condition);
+    }
+
+    /** The record that {@link #compareAndSet} writes if it is applied. */
+    public static ChildRecord resultOf(ChildRecord expected, ChildRecord update) {
+        return CompareAndSet.resultOf(expected.revision(), update);
     }
 
     /**
-     * Creates the record of a new child. The future fails with a {@link RecordStoreException} in two cases: the member
-     * that should keep the record does not have this library, or the store does not save the record. In the second case
-     * the record is removed again.
+     * Creates the record of a new child. The future fails with a {@link RecordStoreException} when the member
+     * that should keep the record does not have this library.
      */
-    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
+    public CompletableFuture<Outcome> create(
+            @Nullable ChildRecord previous, ChildRecord created, Records.Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         grid.create(previous, created, condition)
                 .whenCompleteAsync(
@@ -172,183 +110,48 @@ public class Registry implements Records {
                             }
                         },
                         Runnable::run);
-        return save(result, this::saveOrUndo);
-    }
-
-    private CompletableFuture<Outcome> save(
-            CompletableFuture<Outcome> changed, BiFunction<StoreClient, ChildRecord, CompletableFuture<Boolean>> save) {
-        StoreClient store = stored;
-        return store == null
-                ? changed
-                : changed.thenComposeAsync(
-                        outcome -> {
-                            ChildRecord current = outcome.current();
-                            return outcome.applied() && current != null
-                                    ? save.apply(store, current).thenApplyAsync(outcome::stored, Runnable::run)
-                                    : CompletableFuture.completedFuture(outcome);
-                        },
-                        executor);
-    }
-
-    private CompletableFuture<Boolean> saveOrUndo(StoreClient store, ChildRecord created) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        store.saveNow(created)
-                .whenCompleteAsync(
-                        (saved, failure) -> {
-                            if (failure == null) {
-                                result.complete(saved);
-                            } else {
-                                undo(store, created, failure, result);
-                            }
-                        },
-                        executor);
         return result;
     }
 
-    /**
-     * Removes the record again. The tombstone is saved in the store as soon as possible, because the store may have
-     * saved the record although it reported a failure.
-     */
-    private void undo(StoreClient store, ChildRecord created, Throwable failure, CompletableFuture<Boolean> result) {
-        ChildFailure why = new ChildFailure(
-                Instant.ofEpochMilli(created.changedAt()),
-                created.incarnation(),
-                failure.getClass().getName(),
-                String.valueOf(failure.getMessage()),
-                "");
-        ChildRecord removed = created.removed(why, created.changedAt());
-        grid.change(created, removed, Condition.NONE)
-                .whenCompleteAsync(
-                        (undone, unknown) -> {
-                            ChildRecord tombstone = undone == null || !undone.applied() ? null : undone.current();
-                            if (tombstone == null) {
-                                // another node has changed the record in the meantime, so the child continues
-                                result.completeExceptionally(new IllegalStateException("the record changed", failure));
-                            } else {
-                                result.completeExceptionally(failure);
-                                store.save(tombstone);
-                            }
-                        },
-                        executor);
+    /** Removes an expired tombstone, unless the name was started again. Then runs an action. */
+    public void purge(ChildRecord tombstone, Runnable then) {
+        grid.purge(tombstone, then);
     }
 
     /**
-     * Removes an expired tombstone, unless the name was started again. First makes sure that the store has the
-     * tombstone. Otherwise a later restore would bring the child back.
+     * Puts the copy of a record in the place of the expected one, or removes that for null. The copy keeps its revision,
+     * because a node that still runs the child compares it. Tries once, and completes on a thread of Hazelcast.
      */
-    public void purge(ChildRecord tombstone) {
-        StoreClient store = stored;
-        if (store == null) {
-            grid.purge(tombstone, () -> {});
-        } else if (!store.isUnavailable()) {
-            store.saveNow(tombstone)
-                    .whenCompleteAsync(
-                            (saved, failure) -> {
-                                if (failure == null || tombstone.failedToStart()) { // the store never had that child
-                                    grid.purge(tombstone, () -> store.forget(tombstone.name()));
-                                }
-                            },
-                            executor);
-        }
+    public CompletableFuture<Outcome> put(String name, @Nullable ChildRecord expected, @Nullable ChildRecord copy) {
+        CompareAndSet change = new CompareAndSet(
+                expected, copy == null || copy.unreadable() ? copy : copy.withRevision(copy.revision() - 1));
+        return map.<Outcome>submitToKey(name, change)
+                .toCompletableFuture()
+                .thenApplyAsync(answer -> copy == null ? answer : change.complete(answer), Runnable::run);
     }
 
-    @Override
-    public CompletableFuture<Boolean> saveLast(ChildRecord last) {
-        return stored == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("no store"))
-                : stored.saveNow(last.withRevision(last.revision() + 1));
+    /** Whether a change has failed because the member that should keep the record does not have this library. */
+    public static boolean isOfForeignMember(Throwable failure) {
+        return RegistrySerialization.isOfForeignMember(failure);
     }
 
-    /**
-     * Saves the last state of a child in the store only, unless the store has a later change of its record. Does
-     * nothing without a store.
-     */
-    public void saveState(ChildRecord record, byte[] state, long now) {
-        if (stored != null) {
-            stored.saveNow(record.released(null, state, now).withRevision(record.revision()));
-        }
+    public int partitionOf(Object key) {
+        return partitions.getPartition(key).getPartitionId();
     }
 
-    /** Checks whether the store answers, if nothing was saved recently. Called at each sweep. */
-    public void checkStore() {
-        if (stored != null) {
-            stored.checkIfSilent();
-        }
+    /** The member of this node. A merge changes its id. */
+    public Member localMember() {
+        return hazelcast.getCluster().getLocalMember();
     }
 
-    /**
-     * Saves records again, because a lost member may not have saved them. The store ignores those that are older than
-     * its own.
-     *
-     * @param records the records of children that run on no node; the others are saved by the nodes that claim them
-     * @param changedAfter in epoch millis; older records are saved only if the store did not answer recently
-     */
-    public void saveAgain(List<ChildRecord> records, long changedAfter) {
-        StoreClient store = stored;
-        if (store != null) {
-            boolean all = store.wasUnavailableRecently();
-            records.stream()
-                    .filter(record -> all || record.changedAt() > changedAfter)
-                    .forEach(store::save);
-        }
+    /** One record with its state and arguments; null when there is none. Blocks. */
+    public @Nullable ChildRecord whole(String name) {
+        return all.whole(name);
     }
 
-    /** Whether the store has all changes. Can be called on any thread and does not block. */
-    public NodeReport.Store storeReport() {
-        return stored == null ? NodeReport.Store.IN_STEP : stored.report();
-    }
-
-    @Override
-    public boolean isStored() {
-        return stored != null;
-    }
-
-    /**
-     * Copies records that exist only in the store into the grid. Blocks.
-     *
-     * @param partitionKeys one key from each partition whose records are copied
-     * @return the number of copied records
-     * @throws Exception when the store or the grid does not answer; some records may then be missing
-     */
-    public int restore(Set<Object> partitionKeys) throws Exception {
-        return stored == null ? 0 : new GridRestore(partitions, map, stored.reader()).run(partitionKeys);
-    }
-
-    /**
-     * Brings the grid and a {@link FencedStore} to the later change of each record. Blocks.
-     *
-     * @param partitionKeys one key from each partition, in the order in which they are compared
-     * @return the number of records that were copied into the grid
-     * @throws Exception when the store or the grid does not answer
-     */
-    public int compareWithStore(List<Object> partitionKeys) throws Exception {
-        StoreClient store = Objects.requireNonNull(stored);
-        return new GridRestore(partitions, map, store.reader()).compare(partitionKeys, store::save);
-    }
-
-    /** Forgets the changes that the store does not have, because other nodes have taken over the children. */
-    public void dropUnsaved() {
-        if (stored != null) {
-            stored.dropAll();
-        }
-    }
-
-    /** Removes all records from the grid, but not from the store. Blocks. */
-    public void clearGrid() {
+    /** Removes all records from the map. Blocks. */
+    public void clear() {
         map.clear();
-    }
-
-    /**
-     * Loads records again that could not be read, because someone may have repaired or deleted them in the store.
-     * Blocks.
-     *
-     * @param placeholders their placeholders in the grid, see {@link ChildRecord#isUnreadableInStore}
-     * @throws Exception when the store or the grid does not answer
-     */
-    public void reloadUnreadable(List<ChildRecord> placeholders) throws Exception {
-        if (stored != null) {
-            new GridRestore(partitions, map, stored.reader()).reloadUnreadable(placeholders);
-        }
     }
 
     /**

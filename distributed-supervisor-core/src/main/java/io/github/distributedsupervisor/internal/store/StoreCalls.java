@@ -17,16 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Calls a {@link ChildStore} with a time limit. After the limit the caller gets a failure, and only the thread of the
  * call still waits.
  */
-public final class StoreCalls {
+final class StoreCalls {
 
     /**
      * When a call that hangs is interrupted. This is much later than its time limit, because an interruption can close
      * an embedded database for the whole application.
      */
     private static final long INTERRUPT_MILLIS = 30_000;
-
-    /** Causes can form a circle. */
-    private static final int MOST_CAUSES = 20;
 
     private final ChildStore store;
     private final Executor threads;
@@ -42,7 +39,7 @@ public final class StoreCalls {
      * @param threads run the calls; when all of them are busy, further calls fail at once
      * @param timer ends the wait for calls that hang, and interrupts them
      */
-    public StoreCalls(ChildStore store, Executor threads, Timer timer) {
+    StoreCalls(ChildStore store, Executor threads, Timer timer) {
         this.store = store;
         this.threads = threads;
         this.timer = timer;
@@ -51,7 +48,7 @@ public final class StoreCalls {
     /**
      * @param then receives the result or the failure, exactly once, on any thread
      */
-    public <T> void call(
+    <T> void call(
             long limitMillis,
             Function<ChildStore, @Nullable T> action,
             BiConsumer<@Nullable T, @Nullable Throwable> then) {
@@ -88,16 +85,6 @@ public final class StoreCalls {
         }
     }
 
-    /** The text of a failure with its first cause, which the exceptions of frameworks often leave out. */
-    public static String explain(Throwable failure) {
-        Throwable first = failure;
-        for (int depth = 0; first.getCause() != null && depth < MOST_CAUSES; depth++) {
-            first = first.getCause();
-        }
-        String text = failure.toString();
-        return first.getMessage() == null || text.contains(first.getMessage()) ? text : text + ": " + first;
-    }
-
     /** The number of calls that have not returned yet, including those that have timed out. */
     int underWay() {
         return underWay.get();
@@ -122,7 +109,7 @@ public final class StoreCalls {
         }
     }
 
-    public Timer timer() {
+    Timer timer() {
         return timer;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.store;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Finds out whether a store answers, with a small request. While it does not, the request is repeated. Any thread; the
  * listener is called without a lock.
  */
-public final class StoreProbe {
+final class StoreProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreProbe.class);
 
@@ -44,10 +45,10 @@ public final class StoreProbe {
     private long backMillis;
 
     /** Why the store does not answer, and since when. */
-    public record Outage(Throwable cause, long sinceMillis) {}
+    record Outage(Throwable cause, long sinceMillis) {}
 
     /** Gets the results of the checks. */
-    public interface Listener {
+    interface Listener {
 
         /** The store has not answered. Called before those who have asked get this result. */
         void failed(Throwable failure);
@@ -57,7 +58,7 @@ public final class StoreProbe {
     }
 
     /** @param node this node, for the log */
-    public StoreProbe(String node, StoreCalls calls, Time time, Listener listener) {
+    StoreProbe(String node, StoreCalls calls, Time time, Listener listener) {
         this.node = node;
         this.calls = calls;
         this.time = time;
@@ -72,7 +73,7 @@ public final class StoreProbe {
      * with the failure, or with null when the store answers. While the store hangs, most calls get the last failure at
      * once, so that not each of them blocks a thread.
      */
-    public CompletableFuture<@Nullable Throwable> ask() {
+    CompletableFuture<@Nullable Throwable> ask() {
         CompletableFuture<@Nullable Throwable> answer = new CompletableFuture<>();
         synchronized (this) {
             if (questions.isEmpty() && isTooEarly()) {
@@ -160,32 +161,32 @@ public final class StoreProbe {
                     "the store of node {} does not answer; children keep running, and changes are saved"
                             + " when it answers again: {}",
                     node,
-                    StoreCalls.explain(failure));
+                    LogText.explain(failure));
         }
         outage = new Outage(failure, outage == null ? time.millis() : outage.sinceMillis());
     }
 
     /** Notes that the store has answered another call. */
-    public synchronized void heard() {
+    synchronized void heard() {
         heardMillis = time.millis();
     }
 
     /** Null while the store answers. */
-    public synchronized @Nullable Outage outage() {
+    synchronized @Nullable Outage outage() {
         return outage;
     }
 
-    public boolean isUnavailable() {
+    boolean isUnavailable() {
         return outage() != null;
     }
 
     /** Whether the store does not answer, or did not answer recently. */
-    public synchronized boolean wasUnavailableRecently() {
+    synchronized boolean wasUnavailableRecently() {
         return outage != null || time.millis() - backMillis < RECENTLY_MILLIS;
     }
 
     /** Whether the store counts as available, but has not answered anything for this time. */
-    public synchronized boolean isSilentFor(long millis) {
+    synchronized boolean isSilentFor(long millis) {
         return outage == null && time.millis() - heardMillis > millis;
     }
 }

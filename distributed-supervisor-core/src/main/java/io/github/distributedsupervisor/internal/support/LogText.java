@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogText {
 
+    /** Causes can form a circle. */
+    private static final int MOST_EXPLAINED = 20;
+
     private LogText() {}
 
     /** Returns the escaped text. A text without such characters is returned as it is. */
@@ -99,5 +102,15 @@ public final class LogText {
         public String toString() {
             return String.valueOf(getMessage());
         }
+    }
+
+    /** The text of a failure with its first cause, which the exceptions of frameworks often leave out. */
+    public static String explain(Throwable failure) {
+        Throwable first = failure;
+        for (int depth = 0; first.getCause() != null && depth < MOST_EXPLAINED; depth++) {
+            first = first.getCause();
+        }
+        String text = failure.toString();
+        return first.getMessage() == null || text.contains(first.getMessage()) ? text : text + ": " + first;
     }
 }

@@ -50,19 +50,9 @@ class LockFilesTest {
         node.begin(NODE);
         assertThat(new LockFiles(directory).isDead(NODE)).isFalse();
 
-        node.end(true);
+        node.end();
 
         assertThat(new LockFiles(directory).isDead(NODE)).isTrue();
-    }
-
-    @Test
-    void nodeThatHasLeftTheListLeavesNoFile() {
-        LockFiles node = new LockFiles(directory);
-        node.begin(NODE);
-
-        node.end(false);
-
-        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

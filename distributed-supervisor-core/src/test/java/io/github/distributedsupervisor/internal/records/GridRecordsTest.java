@@ -58,7 +58,7 @@ class GridRecordsTest {
                     Runnable::run,
                     new Timer(scheduler),
                     () -> false);
-            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Registry.Condition.NONE);
+            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Records.Condition.NONE);
 
             records.memberLeft();
 
@@ -87,7 +87,7 @@ class GridRecordsTest {
             TestCluster.block(backup, partition.getPartitionId(), end);
 
             Outcome outcome =
-                    records.change(null, record, Registry.Condition.NONE).get(30, TimeUnit.SECONDS);
+                    records.change(null, record, Records.Condition.NONE).get(30, TimeUnit.SECONDS);
 
             assertThat(outcome.applied()).isTrue();
             assertThat(outcome.backedUp()).isFalse();

@@ -6,13 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the database mode does in situations that random faults are too short or too rare for. */
 class DatabaseModeTest {
@@ -35,14 +41,14 @@ class DatabaseModeTest {
     }
 
     private SimulatedNode add() {
-        SimulatedNode node = simulation.newNode();
+        SimulatedNode node = simulation.newNode(0);
         simulation.grid.join(node);
         simulation.runFor(LEASE);
         return node;
     }
 
     private SimulatedNode addIsolated() {
-        SimulatedNode node = simulation.newNode();
+        SimulatedNode node = simulation.newNode(0);
         simulation.faults.separate(List.of(node), simulation.nodes(), 2);
         simulation.grid.join(node);
         simulation.runFor(LEASE);
@@ -218,5 +224,124 @@ class DatabaseModeTest {
 
         assertThat(database.row().term()).isGreaterThan(term);
         assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void outageOfAnHourWithALostNodeDiscardsNoState(boolean hostIsLost) {
+        add();
+        add();
+        startChild();
+        SimulatedNode host = last().node();
+        SimulatedNode other = simulation.nodes().get(1 - host.number());
+        simulation.store.failing = true;
+        checkpoint(host, 1_000_000);
+        simulation.end(hostIsLost ? host : other, 0);
+        simulation.runFor(Duration.ofHours(1).toMillis());
+        long expected = hostIsLost ? 1_000_000 : last().handled();
+
+        simulation.store.failing = false;
+        List<Long> statesAtStart = new ArrayList<>();
+        simulation.referee.onBegin(process -> statesAtStart.add(process.handled()));
+        simulation.runFor(6 * LEASE);
+
+        assertThat(statesAtStart).containsExactly(expected);
+    }
+
+    /** Ends as soon as the backups have the checkpoint, so that the child writes no other one. */
+    private void checkpoint(SimulatedNode host, long state) {
+        simulation.runFor(LEASE);
+        var unused = host.host()
+                .changeIfRunning(
+                        NAME,
+                        own -> own.checkpointed(
+                                ByteBuffer.allocate(Long.BYTES).putLong(state).array()));
+        for (int i = 0;
+                i < LEASE
+                        && simulation.nodes().stream()
+                                .anyMatch(node -> stateOf(node.store().read(NAME)) != state);
+                i++) {
+            simulation.runFor(1);
+        }
+    }
+
+    private static long stateOf(ChildRecord record) {
+        return record.state() == null ? 0 : ByteBuffer.wrap(record.state()).getLong();
+    }
+
+    @Test
+    void nodeThatCannotKnowOfItsDropBringsNoTerminatedChildBack() {
+        SimulatedNode dropped = add();
+        SimulatedNode winner = add();
+        startChild();
+        database.cutOff(dropped);
+        simulation.faults.separate(List.of(dropped), List.of(winner), 2);
+        simulation.grid.checkAfter(0);
+        simulation.runFor(2 * TOLERANCE);
+        new SimulatedClients(simulation).terminateOn(winner, NAME);
+        simulation.runFor(Duration.ofMinutes(80).toMillis());
+        assertThat(simulation.store.all()).as("the tombstone has expired").isEmpty();
+        begun.clear();
+
+        simulation.network.heal();
+        simulation.grid.mergeAfter(0);
+        simulation.runFor(TOLERANCE);
+        database.reconnect();
+        simulation.runFor(2 * TOLERANCE);
+
+        assertThat(simulation.nodes()).allMatch(SimulatedNode::isActive);
+        assertThat(begun).isEmpty();
+        assertThat(simulation.grid.record(NAME)).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3_600_000, -3_600_000})
+    void standbyTakesTheTimeOfTheActiveNodes(long skew) {
+        SimulatedNode active = add();
+        SimulatedNode standby = simulation.newNode(skew);
+        simulation.faults.separate(List.of(standby), List.of(active), 2);
+        simulation.grid.join(standby);
+        simulation.runFor(TOLERANCE);
+        long before = active.time().epochMillis();
+
+        simulation.network.heal();
+        simulation.grid.mergeAfter(0);
+        simulation.runFor(2 * TOLERANCE);
+
+        assertThat(simulation.nodes())
+                .allMatch(SimulatedNode::isActive)
+                .allSatisfy(node -> assertThat(node.time().epochMillis() - before)
+                        .isBetween(2 * TOLERANCE - 1_000, 2 * TOLERANCE + 1_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void databaseThatWentBackIsNoticedAndGetsAllRecordsAgain(boolean list, boolean children) {
+        SimulatedNode node = add();
+        add();
+        startChild();
+        Group row = database.row();
+        List<StoredChild> backup = List.copyOf(simulation.store.all());
+        new SimulatedClients(simulation).terminateOn(node, NAME);
+        simulation.runFor(TOLERANCE);
+        assertThat(simulation.nodes()).noneMatch(DatabaseModeTest::saysWentBack);
+
+        if (list) {
+            database.overwrite(row);
+        }
+        if (children) {
+            database.overwrite(backup);
+        }
+        simulation.runFor(TOLERANCE);
+
+        assertThat(database.hasTombstone(NAME)).isTrue();
+        assertThat(simulation.nodes())
+                .filteredOn(DatabaseModeTest::saysWentBack)
+                .hasSizeGreaterThan(list ? 1 : 0);
+        assertThat(begun).hasSize(1);
+    }
+
+    private static boolean saysWentBack(SimulatedNode node) {
+        return String.valueOf(node.records().storeReport().problem()).contains("went back");
     }
 }

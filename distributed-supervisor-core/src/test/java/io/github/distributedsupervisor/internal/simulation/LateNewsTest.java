@@ -63,7 +63,7 @@ class LateNewsTest {
         ChildRecord record = simulation.grid.record(NAME);
         ChildFailure failure = new ChildFailure(Instant.EPOCH, record.incarnation(), "node lost", "", "");
         CompletableFuture<?> suspected =
-                coordinator.registry().compareAndSet(record, record.suspected(1, failure, record.changedAt()));
+                coordinator.records().compareAndSet(record, record.suspected(1, failure, record.changedAt()));
         simulation.runFor(3 * Simulation.SWEEP);
 
         CompletableFuture<Boolean> changed =

@@ -213,7 +213,7 @@ final class SimulatedClients {
         if (asker == null) {
             return;
         }
-        asker.registry()
+        asker.records()
                 .read(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
@@ -249,7 +249,7 @@ final class SimulatedClients {
             return;
         }
         CompletableFuture<@Nullable ChildRecord> confirmed =
-                asker.parts().keeper.confirmedRead(() -> asker.registry().read(name));
+                asker.parts().keeper.confirmedRead(() -> asker.records().read(name));
         confirmed.whenCompleteAsync(
                 (record, failure) -> {
                     if (failure != null) {
@@ -315,5 +315,15 @@ final class SimulatedClients {
         List<SimulatedNode> awake = new ArrayList<>(simulation.nodes());
         awake.removeIf(node -> !node.awake());
         return awake.isEmpty() ? null : awake.get(simulation.random.nextInt(awake.size()));
+    }
+
+    /** Terminates the child that this node knows, whatever the other side of a split does. */
+    void terminateOn(SimulatedNode node, String name) {
+        ChildRecord record = node.store().read(name);
+        simulation.referee.terminating(name);
+        simulation
+                .nodeOf(node.directory().coordinatorOf(name))
+                .transport()
+                .asked(new ChildRequest.Terminate(name, record.startId(), record.incarnation(), 0), reply -> {});
     }
 }

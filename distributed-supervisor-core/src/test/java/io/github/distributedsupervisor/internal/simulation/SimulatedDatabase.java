@@ -1,17 +1,18 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.MemoryStore;
-import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** The database of a cluster in the database mode. Statements fail, lose their answers, and are executed late. */
@@ -21,6 +22,7 @@ final class SimulatedDatabase {
     private final MemoryStore children;
     private final Set<SimulatedNode> cutOff = new HashSet<>();
     private Group row = Group.NONE;
+    private boolean wentBack;
 
     SimulatedDatabase(Simulation simulation, MemoryStore children) {
         this.simulation = simulation;
@@ -34,6 +36,20 @@ final class SimulatedDatabase {
     /** Changes the row as an administrator or the restore of a backup does. */
     void overwrite(Group other) {
         row = other;
+        wentBack = true;
+    }
+
+    /** Changes the rows of the children in the same way. */
+    void overwrite(List<StoredChild> backup) {
+        children.all().clear();
+        backup.forEach(children::save);
+        wentBack = true;
+    }
+
+    void alarm(String problem) {
+        simulation.referee.check(
+                wentBack || !simulation.uses(Mitigation.BEAT_IN_TERM) || !simulation.uses(Mitigation.ONE_CHANGE),
+                () -> "a false alarm: " + problem);
     }
 
     boolean hasTombstone(String name) {
@@ -90,15 +106,9 @@ final class SimulatedDatabase {
         @Override
         public boolean beat(Group expected) {
             return execute(() -> {
-                boolean same = row.isSameChange(expected);
+                boolean same = row.continues(expected);
                 if (same) {
-                    row = new Group(
-                            row.term(),
-                            row.beat() + 1,
-                            row.nodes(),
-                            row.waitMillis(),
-                            row.leaseMillis(),
-                            row.toleranceMillis());
+                    row = row.withBeat(row.beat() + 1);
                 }
                 return same || !simulation.uses(Mitigation.BEAT_IN_TERM);
             });
@@ -138,9 +148,6 @@ final class SimulatedDatabase {
         }
 
         @Override
-        public void close() {}
-
-        @Override
         public Map<String, Version> versions() {
             connect();
             Map<String, Version> versions = new TreeMap<>();
@@ -148,12 +155,6 @@ final class SimulatedDatabase {
                     .forEach(child -> versions.put(
                             child.name(), new Version(child.incarnation(), child.revision(), child.removed())));
             return versions;
-        }
-
-        @Override
-        public Set<String> names() {
-            connect();
-            return new TreeSet<>(children.names());
         }
 
         @Override
@@ -168,10 +169,14 @@ final class SimulatedDatabase {
 
         /** A save that has found its node in the list can commit after the node was dropped. */
         @Override
-        public void save(StoredChild child) {
+        public List<WriteResult> saveAll(List<StoredChild> batch) {
+            return batch.stream().map(this::saveOne).toList();
+        }
+
+        private WriteResult saveOne(StoredChild child) {
             connect();
             if (!isListed()) {
-                throw SimulatedTransport.NO_ANSWER;
+                return WriteResult.REFUSED;
             }
             if (!simulation.calm() && simulation.chance(1)) {
                 simulation.after(simulation.between(0, 2_000), () -> commit(child));
@@ -181,6 +186,7 @@ final class SimulatedDatabase {
                     !undoesRemoval(child),
                     () -> "an instance of an earlier term has overwritten a tombstone: " + child);
             commit(child);
+            return children.all().contains(child) ? WriteResult.SAVED : WriteResult.SUPERSEDED;
         }
 
         private boolean undoesRemoval(StoredChild child) {
@@ -201,11 +207,13 @@ final class SimulatedDatabase {
         }
 
         @Override
-        public void forget(String name) {
+        public WriteResult delete(String name) {
             connect();
-            if (isListed()) {
-                children.forget(name);
+            if (!isListed()) {
+                return WriteResult.REFUSED;
             }
+            children.forget(name);
+            return WriteResult.SAVED;
         }
     }
 }

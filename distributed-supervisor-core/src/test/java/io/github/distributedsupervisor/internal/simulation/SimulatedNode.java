@@ -21,8 +21,11 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.PlainMapAccess;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
+import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -97,7 +100,7 @@ final class SimulatedNode {
     private final SimulatedStore storeCalls;
     private final Authority guard;
     private final SimulatedDatabase.@Nullable Client database;
-    private final Registry registry;
+    private final Records records;
     private final NodeDirectory directory;
     private final WeakHost host;
     private final NodeParts parts;
@@ -143,8 +146,19 @@ final class SimulatedNode {
                     }
                 };
         this.database = simulation.database == null ? null : simulation.database.new Client(this);
-        this.guard = newAuthority();
-        this.registry = new WeakRegistry(this, threads, simulation);
+        Registry map = new Registry(
+                new Registry.Place(
+                        hazelcast.instance(),
+                        new PlainMapAccess(),
+                        simulation.store == null ? "plain" : "stored",
+                        2,
+                        simulation.store != null),
+                threads.control(),
+                threads.timer(),
+                this::over);
+        StoreSync sync = simulation.store == null ? null : newSync(map);
+        this.guard = newAuthority(sync);
+        this.records = new WeakRecords(this, map, sync, simulation);
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
@@ -158,7 +172,7 @@ final class SimulatedNode {
                 simulation);
         this.host = new WeakHost(
                 new WeakHost.Parts(
-                        registry,
+                        records,
                         transport::control,
                         (record, mailbox) -> new SimulatedProcess(record, this, simulation),
                         NOBODY_LISTENS,
@@ -170,7 +184,7 @@ final class SimulatedNode {
         this.parts =
                 new NodeParts(
                         new NodeContext(
-                                hazelcast.instance(), directory, registry, transport, threads, guard, time, settings),
+                                hazelcast.instance(), directory, records, transport, threads, guard, time, settings),
                         host,
                         TYPES,
                         reply -> {},
@@ -189,7 +203,23 @@ final class SimulatedNode {
                 };
     }
 
-    private Authority newAuthority() {
+    private StoreSync newSync(Registry map) {
+        return new StoreSync(
+                map,
+                new StoreSync.Setup(
+                        childStore(),
+                        storeCalls,
+                        threads.timer(),
+                        time,
+                        problem -> simulation.database.alarm(problem))) {
+            @Override
+            public int compare(List<Object> partitionKeys, Rule rule) throws Exception {
+                return super.compare(partitionKeys, simulation.uses(Mitigation.COMPARISON) ? rule : Rule.MAP_WINS);
+            }
+        };
+    }
+
+    private Authority newAuthority(StoreSync sync) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
             case NO_QUORUM -> Authority.of(Quorum.off(), time, own);
@@ -200,6 +230,7 @@ final class SimulatedNode {
                 GroupGuard.Setup setup = new GroupGuard.Setup(
                         groupId(),
                         database,
+                        sync,
                         simulation.databaseFaults.successors(),
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
@@ -275,8 +306,8 @@ final class SimulatedNode {
         return directory;
     }
 
-    Registry registry() {
-        return registry;
+    Records records() {
+        return records;
     }
 
     NodeParts parts() {

@@ -40,7 +40,7 @@ class StoreFaultsTest {
         ChildRecord starting = simulation.grid.record(NAME);
         assertThat(starting.phase()).isEqualTo(Phase.STARTING);
 
-        anyNode().registry().compareAndSet(starting, starting.stopping(starting.changedAt()));
+        anyNode().records().compareAndSet(starting, starting.stopping(starting.changedAt()));
         simulation.runFor(10_000);
 
         assertThat(simulation.grid.record(NAME).phase()).isEqualTo(Phase.REMOVED);
@@ -95,7 +95,7 @@ class StoreFaultsTest {
         ChildRecord later = simulation.grid.record(NAME);
 
         SimulatedNode host = simulation.nodeOf(later.host());
-        host.registry().compareAndSet(later, tombstone); // like a backup that has missed the second start
+        host.records().compareAndSet(later, tombstone); // like a backup that has missed the second start
         simulation.runFor(20);
         simulation.end(host, 0);
         simulation.runFor(15_000);

@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
+import io.github.distributedsupervisor.boot.StoreWentBackEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
@@ -96,6 +97,11 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void nodeDown(SupervisorNode node) {
         publisher.publishEvent(new NodeDownEvent(supervisor, node));
+    }
+
+    @Override
+    public void storeWentBack(String problem) {
+        publisher.publishEvent(new StoreWentBackEvent(supervisor, problem));
     }
 
     @Override

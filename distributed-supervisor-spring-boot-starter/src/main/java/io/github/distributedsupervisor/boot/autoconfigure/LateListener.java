@@ -103,6 +103,11 @@ final class LateListener implements SupervisorListener {
     }
 
     @Override
+    public void storeWentBack(String problem) {
+        listener().storeWentBack(problem);
+    }
+
+    @Override
     public void roleChanged(NodeRole role) {
         listener().roleChanged(role);
     }

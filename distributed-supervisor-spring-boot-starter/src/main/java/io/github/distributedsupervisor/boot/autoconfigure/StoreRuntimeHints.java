@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.boot.internal.database.Dialect;
+import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -19,6 +19,9 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
                 "com.zaxxer.hikari.HikariConfigMXBean",
                 "com.zaxxer.hikari.HikariCredentialsProvider",
                 "com.zaxxer.hikari.util.Credentials",
+                "com.zaxxer.hikari.pool.HikariPool",
+                "org.postgresql.util.PSQLWarning",
+                "org.postgresql.util.ServerErrorMessage",
                 "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource")) {
             hints.reflection().registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
         }

@@ -2,15 +2,14 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.boot.internal.database.Owner;
-import io.github.distributedsupervisor.boot.internal.database.Tables;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Durability;
-import io.github.distributedsupervisor.boot.internal.store.JdbcChildStore;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
-import io.github.distributedsupervisor.boot.internal.store.StoreConnections;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
+import io.github.distributedsupervisor.boot.internal.store.Statements;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
@@ -45,9 +44,9 @@ class SupervisorStoreAutoConfiguration {
     private final boolean onlyForStore;
 
     SupervisorStoreAutoConfiguration(DataSource ofApplication, BeanFactory beanFactory) {
-        this.onlyForStore = beanFactory.containsBean(StoreConnections.DATA_SOURCE_BEAN);
+        this.onlyForStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN);
         this.dataSource =
-                onlyForStore ? beanFactory.getBean(StoreConnections.DATA_SOURCE_BEAN, DataSource.class) : ofApplication;
+                onlyForStore ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class) : ofApplication;
     }
 
     @Bean
@@ -56,20 +55,21 @@ class SupervisorStoreAutoConfiguration {
     }
 
     @Bean
-    StoreConnections childStoreConnections() {
-        return new StoreConnections(dataSource);
+    StoreDatabase childStoreConnections(SupervisorProperties properties) {
+        return new StoreDatabase(dataSource, onlyForStore, properties.store());
     }
 
     @Bean
-    DatabaseMode supervisorDatabaseMode(SupervisorProperties properties, Environment environment) {
-        return new DatabaseMode(dataSource, properties, environment);
+    DatabaseMode supervisorDatabaseMode(
+            StoreDatabase database, SupervisorProperties properties, Environment environment) {
+        return new DatabaseMode(dataSource, database, properties, environment);
     }
 
     @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
             ChildStoreSchema schema,
-            StoreConnections connections,
+            StoreDatabase database,
             DatabaseMode databaseMode,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
@@ -77,17 +77,14 @@ class SupervisorStoreAutoConfiguration {
         VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         schema.requireTable();
         String table = properties.store().table();
-        Durability durability = Durability.prepare(dataSource, table);
-        if (!onlyForStore) {
-            connections.separate();
-        }
+        Statements statements = database.statements();
         if (properties.cluster().type() == ClusterType.DATABASE) {
-            return databaseMode.stores(connections, durability);
+            return databaseMode.stores();
         }
         return (cluster, supervisor) -> {
-            new ModeSwitch(dataSource, new Tables(table), new Owner(cluster, supervisor))
-                    .refuseListedNodes(connections);
-            return new JdbcChildStore(connections, durability, table, cluster, supervisor);
+            Owner owner = new Owner(cluster, supervisor);
+            new ModeSwitch(dataSource, statements, new Tables(table), owner).refuseListedNodes();
+            return database.childrenOf(owner);
         };
     }
 
@@ -115,7 +112,7 @@ class SupervisorStoreAutoConfiguration {
     static final class HazelcastDependsOnStore extends AbstractDependsOnBeanFactoryPostProcessor {
 
         HazelcastDependsOnStore() {
-            super(HazelcastInstance.class, DataSource.class, StoreConnections.class, DatabaseMode.class);
+            super(HazelcastInstance.class, DataSource.class, StoreDatabase.class, DatabaseMode.class);
         }
     }
 }

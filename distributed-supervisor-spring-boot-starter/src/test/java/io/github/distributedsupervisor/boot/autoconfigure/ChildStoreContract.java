@@ -15,11 +15,12 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
-import io.github.distributedsupervisor.boot.internal.store.Durability;
-import io.github.distributedsupervisor.boot.internal.store.JdbcChildStore;
-import io.github.distributedsupervisor.boot.internal.store.StoreConnections;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.internal.group.BatchStore;
+import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
@@ -58,6 +59,7 @@ abstract class ChildStoreContract {
     private static final String NO_MOVES = "distributed-supervisor.rebalance.stable-after=1h";
 
     private final String cluster = "store-" + UUID.randomUUID();
+    private final List<StoreDatabase> opened = new ArrayList<>();
     private StoredCluster nodes;
     private HikariDataSource database;
 
@@ -84,6 +86,7 @@ abstract class ChildStoreContract {
     @AfterEach
     void stop() {
         nodes.stopAll();
+        opened.forEach(StoreDatabase::close);
         database.close();
     }
 
@@ -95,11 +98,12 @@ abstract class ChildStoreContract {
                 "supervised_child",
                 SupervisorProperties.InitializeSchema.ALWAYS,
                 "classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql",
-                null);
+                null,
+                8);
         new ChildStoreSchema(dataSource, properties).initializeDatabase();
-        Durability durability = Durability.prepare(dataSource, properties.table());
-        return new JdbcChildStore(
-                new StoreConnections(dataSource), durability, properties.table(), clusterName, "rooms");
+        StoreDatabase store = new StoreDatabase(dataSource, true, properties);
+        opened.add(store);
+        return store.childrenOf(new Owner(clusterName, "rooms"));
     }
 
     private static StoredChild child(long incarnation, long revision, boolean removed, int content) {
@@ -185,7 +189,12 @@ abstract class ChildStoreContract {
             }
         }
 
-        assertThat(store.saveAll(offered)).isTrue();
+        assertThat(store.saveAll(offered))
+                .containsExactlyElementsOf(offered.stream()
+                        .map(child -> child.incarnation() > 1 && child.incarnation() * 10 + child.revision() < 55
+                                ? WriteResult.SUPERSEDED
+                                : WriteResult.SAVED)
+                        .toList());
 
         for (StoredChild child : expected) {
             assertThat(store.load(List.of(child.name())).get(child.name())).isEqualTo(child.content());
@@ -214,7 +223,7 @@ abstract class ChildStoreContract {
                     }
                     children.add(named("own-" + saver, 1, round));
                     Collections.shuffle(children, new Random(round * 4L + saver));
-                    saves.add(() -> store.saveAll(children));
+                    saves.add(() -> store.saveAll(children).stream().allMatch(WriteResult.SAVED::equals));
                 }
                 for (Future<Boolean> save : threads.invokeAll(saves)) {
                     assertThat(save.get()).isTrue();
@@ -228,8 +237,8 @@ abstract class ChildStoreContract {
     @Test
     void sharedSaveGivesUpOnARefusedOrLockedRow() throws SQLException {
         BatchStore store = batchStore();
-        assertThat(store.saveAll(List.of(named("ann", 1, 1), named("x".repeat(300), 1, 1))))
-                .isFalse();
+        assertThatThrownBy(() -> store.saveAll(List.of(named("ann", 1, 1), named("x".repeat(300), 1, 1))))
+                .hasMessageContaining("too long");
 
         store.save(named("bob", 1, 1));
         try (Connection other = database.getConnection();
@@ -238,10 +247,24 @@ abstract class ChildStoreContract {
             other.setAutoCommit(false);
             lock.setString(1, cluster);
             lock.execute();
-            assertThat(store.saveAll(List.of(named("ann", 1, 2), named("bob", 1, 2))))
-                    .isFalse();
+            assertThatThrownBy(() -> store.saveAll(List.of(named("ann", 1, 2), named("bob", 1, 2))))
+                    .isInstanceOf(StoreBusyException.class);
             other.rollback();
         }
+    }
+
+    @Test
+    void versionsOfSeveralPagesAreComplete() {
+        BatchStore store = batchStore();
+        for (int batch = 0; batch < 101; batch++) {
+            List<StoredChild> children = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                children.add(named((i % 2 == 0 ? "Ä-" : "a_") + i + "." + batch, 1, 1));
+            }
+            store.saveAll(children);
+        }
+
+        assertThat(store.versions().size()).isEqualTo(10_100);
     }
 
     @Test

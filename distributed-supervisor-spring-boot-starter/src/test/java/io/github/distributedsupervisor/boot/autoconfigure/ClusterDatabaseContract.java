@@ -5,19 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.distributedsupervisor.boot.internal.database.Connector;
-import io.github.distributedsupervisor.boot.internal.database.MemberTable;
-import io.github.distributedsupervisor.boot.internal.database.Tables;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
-import io.github.distributedsupervisor.boot.internal.store.StoreConnections;
-import io.github.distributedsupervisor.internal.group.BatchStore;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
-import io.github.distributedsupervisor.internal.group.FencedStore;
-import io.github.distributedsupervisor.internal.group.FencedStore.Version;
+import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.boot.internal.store.Statements;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,7 +34,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
@@ -54,14 +51,8 @@ abstract class ClusterDatabaseContract {
     static final String B = "77aa0a1b2c3d4e5f@[fe80::1%eth0]:5701";
 
     final String cluster = "it's-" + UUID.randomUUID();
-    private final List<GroupStore> opened = new CopyOnWriteArrayList<>();
 
     abstract TestDatabase database();
-
-    @AfterEach
-    void closeGroups() {
-        opened.forEach(GroupStore::close);
-    }
 
     ApplicationContextRunner runner() {
         return StoreContexts.runner().withPropertyValues(database().mode(cluster));
@@ -72,9 +63,7 @@ abstract class ClusterDatabaseContract {
     }
 
     GroupStore groupOf(ApplicationContext context) {
-        GroupStore group = databaseOf(context).openGroup();
-        opened.add(group);
-        return group;
+        return databaseOf(context).openGroup();
     }
 
     static Group row(long term, String... nodes) {
@@ -93,6 +82,9 @@ abstract class ClusterDatabaseContract {
 
             assertThat(group.beat(row(2, A))).isFalse();
             assertThat(group.beat(row(1, B))).isFalse();
+            assertThat(group.beat(row(1, A).withBeat(1)))
+                    .as("after the database went back")
+                    .isFalse();
             assertThat(group.beat(row(1, A))).isTrue();
             assertThat(group.read().beat()).isOne();
 
@@ -108,19 +100,19 @@ abstract class ClusterDatabaseContract {
     @Test
     void sharedSaveNeedsAListedNode() {
         runner().run(context -> {
-            BatchStore store = (BatchStore) databaseOf(context).fencedFor(A);
+            BatchStore store = databaseOf(context).fencedFor(A);
             GroupStore group = groupOf(context);
             StoredChild bob = new StoredChild("bob", "room", "RUNNING", false, 1, 1, new byte[1]);
             group.insert(row(1, A, B));
             store.save(ann(1));
             group.replace(row(1, A, B), row(2, B));
 
-            assertThat(store.saveAll(List.of(ann(2), bob))).isFalse();
+            assertThat(store.saveAll(List.of(ann(2), bob))).containsExactly(WriteResult.REFUSED, WriteResult.REFUSED);
             assertThat(databaseOf(context).fencedFor(B).versions()).isEqualTo(Map.of("ann", new Version(1, 1, false)));
 
             group.replace(row(2, B), row(3, A));
-            assertThat(store.saveAll(List.of(ann(2), bob))).isEqualTo(store.savesTogether());
-            assertThat(store.names()).hasSize(store.savesTogether() ? 2 : 1);
+            assertThat(store.saveAll(List.of(ann(0), bob))).containsExactly(WriteResult.SUPERSEDED, WriteResult.SAVED);
+            assertThat(store.names()).hasSize(2);
         });
     }
 
@@ -148,7 +140,7 @@ abstract class ClusterDatabaseContract {
             group.insert(row(1, A, B));
             store.save(ann(1));
             store.save(ann(3));
-            store.save(ann(2));
+            assertThat(store.saveAll(List.of(ann(2)))).containsExactly(WriteResult.SUPERSEDED);
             store.save(new StoredChild("gone", "room", "REMOVED", true, 1, 1, new byte[0]));
             group.replace(row(1, A, B), row(2, B));
 
@@ -156,7 +148,7 @@ abstract class ClusterDatabaseContract {
                 StoredChild late = ann(revision);
                 assertThatThrownBy(() -> store.save(late)).hasMessageContaining("does not list");
             }
-            store.forget("gone");
+            assertThat(store.delete("gone")).isEqualTo(WriteResult.REFUSED);
             assertThat(store.versions())
                     .isEqualTo(Map.of("ann", new Version(1, 3, false), "gone", new Version(1, 1, true)));
             assertThat(store.load(List.of("ann")).get("ann")).containsExactly(3);
@@ -211,7 +203,7 @@ abstract class ClusterDatabaseContract {
     }
 
     static class StoreWithoutAutoCommit {
-        @Bean(name = StoreConnections.DATA_SOURCE_BEAN, defaultCandidate = false)
+        @Bean(name = StoreDatabase.DATA_SOURCE_BEAN, defaultCandidate = false)
         DataSource store(DataSourceProperties properties) {
             HikariDataSource pool = properties
                     .initializeDataSourceBuilder()
@@ -223,17 +215,16 @@ abstract class ClusterDatabaseContract {
     }
 
     @Test
-    void beatNeedsNoConnectionOfAnyPool(CapturedOutput output) {
+    void beatNeedsNoConnectionOfTheApplication(CapturedOutput output) {
         runner().withPropertyValues("spring.datasource.hikari.maximum-pool-size=1")
                 .run(context -> {
                     GroupStore group = groupOf(context);
                     try (Connection only = context.getBean(DataSource.class).getConnection()) {
                         assertThat(only.isValid(1)).isTrue();
-                        assertThat(context.getBean(StoreConnections.class)
-                                        .<Boolean>use(1, held -> group.insert(row(1, A)) && group.beat(row(1, A))))
+                        assertThat(group.insert(row(1, A)) && group.beat(row(1, A)))
                                 .isTrue();
                     }
-                    assertThat(output).doesNotContain("The cluster keeps one connection");
+                    assertThat(output).doesNotContain("shares the connections");
                 });
     }
 
@@ -256,27 +247,25 @@ abstract class ClusterDatabaseContract {
     }
 
     @Test
-    void membersSeeFreshAddressesOfTheirNameYoungestFirst() {
-        Tables tables = new Tables("supervised_child");
-        DataSource source = database().unpooled();
-        Connector connector = Connector.to(
-                source, ClusterSchema.prepare(source, tables, SupervisorProperties.InitializeSchema.ALWAYS));
-        try (MemberTable me = new MemberTable(connector, tables, cluster, "new");
-                MemberTable older = new MemberTable(connector, tables, cluster, "new");
-                MemberTable younger = new MemberTable(connector, tables, cluster, "new");
-                MemberTable otherVersion = new MemberTable(connector, tables, cluster, "old")) {
-            me.announce("me:1");
+    void membersSeeAddressesOfTheirNameYoungestFirst() {
+        runner().run(context -> {
+            Tables tables = new Tables("supervised_child");
+            Statements statements = context.getBean(StoreDatabase.class).statements();
+            MemberTable me = new MemberTable(statements, tables, cluster, "new");
+            MemberTable older = new MemberTable(statements, tables, cluster, "new");
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new");
             older.announce("older:1");
             younger.announce("younger:1");
-            otherVersion.announce("other:1");
-            age("older:1", "'10' SECOND");
-            assertThat(me.others()).containsExactly("younger:1", "older:1");
+            new MemberTable(statements, tables, cluster, "old").announce("other:1");
+            assertThat(me.others()).as("without its own row").isEmpty();
+            assertThat(me.announce("me:1")).isFalse();
+            age("older:1", "'50' SECOND");
+            assertThat(me.others()).extracting(MemberTable.Row::address).containsExactly("younger:1", "older:1");
+            assertThat(me.others().get(1).age().toSeconds()).isBetween(50L, 100L);
 
-            age("older:1", "'11' SECOND");
-            assertThat(me.others()).containsExactly("younger:1");
-            older.announce("older:1");
+            assertThat(older.announce("older:1")).isTrue();
             younger.withdraw();
-            assertThat(me.others()).containsExactly("older:1");
+            assertThat(me.others()).singleElement().matches(row -> row.age().toSeconds() < 50);
 
             age("other:1", "'25' HOUR");
             younger.announce("me:1");
@@ -288,7 +277,7 @@ abstract class ClusterDatabaseContract {
                                     String.class,
                                     cluster))
                     .containsExactlyInAnyOrder("me:1", "older:1");
-        }
+        });
     }
 
     private void age(String address, String interval) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,7 +21,7 @@ abstract class ClusterServerContract extends ClusterDatabaseContract {
 
     private static void failsWithinALease(Runnable statement) {
         long begun = System.nanoTime();
-        assertThatThrownBy(statement::run).isInstanceOf(DataAccessException.class);
+        assertThatThrownBy(statement::run).isInstanceOfAny(DataAccessException.class, StoreBusyException.class);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(LEASE);
     }
 
@@ -49,14 +50,17 @@ abstract class ClusterServerContract extends ClusterDatabaseContract {
 
     @Test
     void serverThatAcceptsButDoesNotAnswerIsGivenUp() throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            runner().run(context -> {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                Relay relay = new Relay(database().url())) {
+            runner().withPropertyValues("spring.datasource.url=" + relay.url()).run(context -> {
                 GroupStore group = groupOf(context);
                 HikariDataSource settings = context.getBean(HikariDataSource.class);
                 ReflectionTestUtils.setField(
                         settings,
                         "jdbcUrl",
                         database().url().replaceFirst(":\\d+/", ":" + silent.getLocalPort() + "/"));
+                relay.cut();
+                failsWithinALease(group::read); // ends the connection of the start
 
                 failsWithinALease(group::read);
             });

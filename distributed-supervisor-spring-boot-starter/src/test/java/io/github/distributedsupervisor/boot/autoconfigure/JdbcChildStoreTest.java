@@ -8,10 +8,13 @@ import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.github.distributedsupervisor.boot.internal.store.Durability;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.JdbcChildStore;
-import io.github.distributedsupervisor.boot.internal.store.StoreConnections;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -27,14 +30,22 @@ class JdbcChildStoreTest {
         DataSource pool = mock(DataSource.class);
         when(pool.getConnection()).thenReturn(connection);
         when(connection.getNetworkTimeout()).thenReturn(77_000);
-        when(connection.prepareStatement(anyString())).thenThrow(new SQLException("read timed out"));
-        JdbcChildStore store =
-                new JdbcChildStore(new StoreConnections(pool), Durability.COMMIT, "children", "cluster", "supervisor");
+        when(connection.prepareStatement(anyString()))
+                .thenThrow(new SQLException(new SocketTimeoutException("read timed out")));
+        when(connection.getMetaData()).thenReturn(mock(DatabaseMetaData.class));
+        SupervisorProperties.Store settings = new SupervisorProperties.Store(
+                SupervisorProperties.StoreType.JDBC,
+                "children",
+                SupervisorProperties.InitializeSchema.NEVER,
+                "",
+                null,
+                5);
+        JdbcChildStore store = new StoreDatabase(pool, true, settings).childrenOf(new Owner("cluster", "supervisor"));
 
         assertThatThrownBy(() -> store.load(List.of("ann"))).isInstanceOf(DataAccessException.class);
 
         InOrder order = inOrder(connection);
-        order.verify(connection).setNetworkTimeout(any(), eq(10_000));
+        order.verify(connection).setNetworkTimeout(any(), eq(9_500));
         order.verify(connection).prepareStatement(anyString());
         order.verify(connection).setNetworkTimeout(any(), eq(77_000));
         order.verify(connection).close();

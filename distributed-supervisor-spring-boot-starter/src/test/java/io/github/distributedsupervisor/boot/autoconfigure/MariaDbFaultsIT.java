@@ -31,6 +31,21 @@ class MariaDbFaultsIT extends DatabaseServerContract {
     }
 
     @Test
+    void warnsAboutReplicationThatBecomesAsynchronous(CapturedOutput output) {
+        JdbcTemplate sql = new JdbcTemplate(unpooled());
+        String setting =
+                "SET GLOBAL rpl_semi_sync_" + (url().startsWith("jdbc:mysql:") ? "source" : "master") + "_enabled = ";
+        sql.execute(setting + "ON");
+        try {
+            StoreContexts.runner()
+                    .withPropertyValues(properties())
+                    .run(context -> assertThat(output).contains("can be lost", "semisynchronous"));
+        } finally {
+            sql.execute(setting + "OFF");
+        }
+    }
+
+    @Test
     void warnsAboutEngineWithoutTransactions(CapturedOutput output) {
         StoreContexts.runner()
                 .withPropertyValues(properties())
@@ -49,7 +64,8 @@ class MariaDbFaultsIT extends DatabaseServerContract {
 
     @Override
     String readOnlyIf(String query) {
-        return "SET SESSION tx_read_only = (" + query + ")";
+        return "SET SESSION " + (url().startsWith("jdbc:mysql:") ? "transaction" : "tx") + "_read_only = (" + query
+                + ")";
     }
 
     @Override

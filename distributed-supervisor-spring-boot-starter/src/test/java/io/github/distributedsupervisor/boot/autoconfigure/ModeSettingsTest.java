@@ -3,12 +3,12 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.boot.internal.database.Dialect;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ class ModeSettingsTest {
         stores.withBean(DataSource.class, () -> plain).run(context -> {
             GroupStore group = databaseOf(context).openGroup();
             assertThat(group.read()).isEqualTo(Group.NONE);
-            group.close();
+
             assertThat(output).contains("The cluster keeps one connection");
         });
     }

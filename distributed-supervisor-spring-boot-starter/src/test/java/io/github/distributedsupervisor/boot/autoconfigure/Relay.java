@@ -5,12 +5,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** Passes connections on to the database of a test, and breaks them when told to. New connections always work. */
 final class Relay implements AutoCloseable {
@@ -21,6 +23,7 @@ final class Relay implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+    private volatile Duration loginTime = Duration.ZERO;
     private final AtomicInteger roundTrips = new AtomicInteger();
 
     /** @param url a JDBC URL with a host and a port */
@@ -36,6 +39,11 @@ final class Relay implements AutoCloseable {
 
     int roundTrips() {
         return roundTrips.get();
+    }
+
+    /** New connections get their first answer only after this time. */
+    void delayLogins(Duration time) {
+        loginTime = time;
     }
 
     /** Closes the open connections. */
@@ -61,7 +69,13 @@ final class Relay implements AutoCloseable {
                         roundTrips.incrementAndGet();
                     }
                 }));
-                threads.execute(() -> copy(target, client, () -> asked.set(false)));
+                threads.execute(() -> {
+                    long end = System.nanoTime() + loginTime.toNanos();
+                    while (System.nanoTime() < end) {
+                        LockSupport.parkNanos(end - System.nanoTime());
+                    }
+                    copy(target, client, () -> asked.set(false));
+                });
             }
         } catch (IOException closed) {
             cut();

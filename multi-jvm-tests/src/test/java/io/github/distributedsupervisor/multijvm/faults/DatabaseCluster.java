@@ -108,7 +108,10 @@ final class DatabaseCluster implements AutoCloseable {
 
     private void launch(int index, String... settings) throws IOException {
         List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("-Dspring.main.web-application-type=none", "-Dspring.datasource.url=" + database.url()));
+        all.addAll(List.of(
+                "-Dspring.main.web-application-type=none",
+                "-Dmanagement.health.supervisor-readiness.enabled=true",
+                "-Dspring.datasource.url=" + database.url()));
         Stream.concat(
                         Stream.of(
                                 "store.type=jdbc",
@@ -147,6 +150,10 @@ final class DatabaseCluster implements AutoCloseable {
 
     Map<String, Long> role(int index) throws InterruptedException {
         return node(index).ask("role");
+    }
+
+    boolean isReady(int index) throws InterruptedException {
+        return node(index).ask("readiness").containsKey("UP");
     }
 
     boolean is(int index, Kind kind) throws InterruptedException {

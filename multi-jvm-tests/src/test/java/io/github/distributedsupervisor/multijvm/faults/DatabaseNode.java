@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import org.springframework.boot.health.contributor.HealthIndicator;
 import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -59,7 +60,13 @@ class DatabaseNode {
         DatabaseCommands commands =
                 new DatabaseCommands(common, hazelcast, supervisor, context.getBean(HikariDataSource.class));
         context.addApplicationListener(new Leaving(commands));
-        Answers.serve(commands::answer);
+        Answers.serve(line -> line.equals("readiness") ? readiness(context) : commands.answer(line));
+    }
+
+    private static String readiness(ConfigurableApplicationContext context) {
+        return context.getBean("supervisorReadinessHealthIndicator", HealthIndicator.class)
+                        .health()
+                        .getStatus() + "=1";
     }
 
     private record Leaving(DatabaseCommands commands) implements ApplicationListener<ContextClosedEvent> {

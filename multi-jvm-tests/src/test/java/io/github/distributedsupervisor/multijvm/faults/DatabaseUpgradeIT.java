@@ -46,6 +46,7 @@ class DatabaseUpgradeIT {
         for (int i = 0; i < 2; i++) {
             cluster.start(to + i);
             assertThat(cluster.role(to + i)).containsKey(Kind.STANDBY.name());
+            assertThat(cluster.isReady(to + i)).isTrue();
             cluster.processes.stop(from + i);
         }
         cluster.awaitAllRunningOn(to, to + 1);
@@ -71,6 +72,7 @@ class DatabaseUpgradeIT {
             for (int i = 0; i < 2; i++) {
                 cluster.start(2 + i);
                 cluster.assertStay(Kind.STANDBY, DatabaseCluster.LEASE, 2 + i);
+                assertThat(cluster.isReady(2 + i)).isTrue();
                 cluster.processes.stop(i);
             }
             cluster.assertStay(Kind.STANDBY, DatabaseCluster.LEASE, 2, 3);

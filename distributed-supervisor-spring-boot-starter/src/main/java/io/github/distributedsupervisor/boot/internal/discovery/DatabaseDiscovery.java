@@ -7,7 +7,7 @@ import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
-import io.github.distributedsupervisor.boot.internal.database.MemberTable;
+import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -23,11 +23,18 @@ public final class DatabaseDiscovery implements AutoCloseable {
     /** The settings of Hazelcast that differ from those of a member with listed addresses. */
     public static final Map<String, String> PROPERTIES = Map.of(
             // an address that accepts connections but does not answer holds up a start for this time
-            "hazelcast.max.join.seconds", "10",
+            "hazelcast.max.join.seconds",
+            "10",
             // the address of a deleted pod answers nothing at all, and must be given up well within that time
-            "hazelcast.socket.connect.timeout.seconds", "3",
-            "hazelcast.merge.first.run.delay.seconds", "2",
-            "hazelcast.merge.next.run.delay.seconds", "2");
+            "hazelcast.socket.connect.timeout.seconds",
+            "3",
+            // the next process at the address of a former member may belong to another database
+            "hazelcast.tcp.join.previously.joined.member.address.retention.seconds",
+            "0",
+            "hazelcast.merge.first.run.delay.seconds",
+            "2",
+            "hazelcast.merge.next.run.delay.seconds",
+            "2");
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseDiscovery.class);
     private static final String ENABLED = "hazelcast.discovery.enabled";
@@ -90,6 +97,12 @@ public final class DatabaseDiscovery implements AutoCloseable {
         } finally {
             hideOthers = false;
         }
+    }
+
+    /** See {@link CompatibleMembers#running}. */
+    public List<String> running() {
+        Presence current = presence;
+        return current == null ? List.of() : current.running();
     }
 
     private static JoinConfig joinOf(Config config) {

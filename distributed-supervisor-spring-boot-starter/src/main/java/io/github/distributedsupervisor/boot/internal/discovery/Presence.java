@@ -4,7 +4,8 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
-import io.github.distributedsupervisor.boot.internal.database.MemberTable;
+import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ final class Presence implements DiscoveryService {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Presence.class);
     private static final long READ_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long READ_AT_START_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int ATTEMPTS_AT_START = 3;
 
     private final MemberTable table;
@@ -37,7 +38,8 @@ final class Presence implements DiscoveryService {
     private volatile boolean ended;
     private boolean announced;
     private boolean failing;
-    private long renewedNanos;
+    private final LiveMembers members = new LiveMembers();
+    private volatile List<String> running = List.of();
 
     Presence(MemberTable table, Address address, BooleanSupplier hideOthers) {
         this.table = table;
@@ -56,15 +58,27 @@ final class Presence implements DiscoveryService {
         for (int attempt = 1; ; attempt++) {
             try {
                 table.removeOutdated(address);
-                renew();
-                read();
+                awaitProofs();
                 thread.start();
                 return;
-            } catch (DataAccessException e) {
+            } catch (DataAccessException | StoreBusyException e) {
                 if (attempt == ATTEMPTS_AT_START) { // members that start together can deadlock in MySQL
                     throw e;
                 }
             }
+        }
+    }
+
+    /** Waits until each recent row was renewed, or is overdue. */
+    private void awaitProofs() {
+        long end = System.nanoTime() + LiveMembers.RENEWED_WITHIN.toNanos();
+        while (true) {
+            renew();
+            read();
+            if (!members.anyUnproven() || System.nanoTime() - end > 0) {
+                return;
+            }
+            LockSupport.parkNanos(READ_AT_START_NANOS);
         }
     }
 
@@ -81,9 +95,7 @@ final class Presence implements DiscoveryService {
             return;
         }
         try {
-            if (failing || System.nanoTime() - renewedNanos >= RENEW_NANOS) {
-                renew();
-            }
+            renew();
             read();
             if (failing) {
                 LOGGER.info("The database has the address {} of this member again", address);
@@ -97,17 +109,29 @@ final class Presence implements DiscoveryService {
                         e.getMessage());
             }
             failing = true;
+            running = List.of();
         }
     }
 
     private void renew() {
-        renewedNanos = System.nanoTime();
-        table.announce(address);
+        if (!table.announce(address)) {
+            members.forget();
+        }
     }
 
     private void read() {
+        List<String> notRenewed = members.see(table.others());
+        if (!notRenewed.isEmpty()) {
+            LOGGER.warn(
+                    "This member does not join those at {}, because they do not renew their addresses in this database."
+                            + " Either they have ended, or this database is a copy of theirs. Nodes of two databases never join",
+                    notRenewed.stream()
+                            .map(each -> each.replaceAll("\\p{Cntrl}", "?"))
+                            .toList());
+        }
+        running = members.running();
         List<DiscoveryNode> found = new ArrayList<>();
-        for (String text : table.others().stream().distinct().toList()) {
+        for (String text : members.joinable()) {
             int colon = text.lastIndexOf(':');
             try {
                 int port = Integer.parseInt(text.substring(colon + 1));
@@ -122,6 +146,10 @@ final class Presence implements DiscoveryService {
     @Override
     public Iterable<DiscoveryNode> discoverNodes() {
         return hideOthers.getAsBoolean() ? List.of() : others;
+    }
+
+    List<String> running() {
+        return running;
     }
 
     /** The addresses of the other members, as they were read last. */
@@ -144,12 +172,12 @@ final class Presence implements DiscoveryService {
     /** Returns when the row is deleted, or when that has failed. Idempotent. */
     synchronized void close() {
         destroy();
-        try (table) {
+        try {
             if (announced) {
                 announced = false;
                 table.withdraw();
             }
-        } catch (DataAccessException e) {
+        } catch (DataAccessException | StoreBusyException e) {
             LOGGER.debug("Cannot delete the address {}; it expires", address, e);
         }
     }

@@ -151,6 +151,8 @@ public record SupervisorProperties(
      *     'always', or 'never'.
      * @param schema Script that creates the table.
      * @param platform Platform to use in the name of the script, by default the one of the database.
+     * @param maxConnections Most connections that one node has on the database server for all its supervisors, beside
+     *     the application's pool. At least 2. An idle node keeps one.
      */
     public record Store(
             @DefaultValue("none") StoreType type,
@@ -160,12 +162,17 @@ public record SupervisorProperties(
             @DefaultValue("classpath:io/github/distributedsupervisor/boot/store/schema-@@platform@@.sql")
             String schema,
 
-            @Nullable String platform) {
+            @Nullable String platform,
+            @DefaultValue("5") int maxConnections) {
 
         private static final Pattern TABLE =
                 Pattern.compile("[A-Za-z_][A-Za-z0-9_$]*(\\.[A-Za-z_][A-Za-z0-9_$]*){0,2}");
 
         public Store {
+            if (maxConnections < 2) {
+                throw new IllegalArgumentException(
+                        "store.max-connections must be at least 2, but is " + maxConnections);
+            }
             if (!TABLE.matcher(table).matches()) {
                 throw new IllegalArgumentException("store.table must be the name of a table, but is '" + table + "'");
             }

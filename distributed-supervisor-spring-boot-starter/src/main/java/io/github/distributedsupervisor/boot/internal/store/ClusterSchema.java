@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.database.Dialect;
-import io.github.distributedsupervisor.boot.internal.database.Tables;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
@@ -26,7 +24,7 @@ public final class ClusterSchema {
 
     private ClusterSchema() {}
 
-    public static Dialect prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
+    public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
         String product = FirstConnection.to(dataSource).product();
         Dialect dialect = Dialect.ofProduct(product)
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
@@ -54,7 +52,6 @@ public final class ClusterSchema {
                             + (create ? "." : ", or set distributed-supervisor.store.initialize-schema=always."),
                     why);
         }
-        return dialect;
     }
 
     private static @Nullable DataAccessException run(String script, DataSource dataSource, Tables tables) {

@@ -1,12 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.database.DurableWrites;
-import io.github.distributedsupervisor.boot.internal.database.SharedSaves;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -14,92 +12,55 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
-public enum Durability implements DurableWrites {
-
-    /** The commit is enough, or nothing more can be done. */
-    COMMIT,
-
-    /** The commit is enough. */
-    MYSQL,
-
-    /** Waits for the disk also with {@code synchronous_commit = off}. Only the transaction of the write is affected. */
-    POSTGRESQL {
-        @Override
-        public String statement(String write) {
-            return write + " RETURNING CASE WHEN current_setting('synchronous_commit') = 'off'"
-                    + " THEN set_config('synchronous_commit', 'on', true) END";
-        }
-    },
-
-    /** H2 never waits for the disk at a commit. */
-    H2_FILE {
-        @Override
-        public void afterCommit(Connection connection) throws SQLException {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("CHECKPOINT SYNC");
-            }
-        }
-    };
+final class Durability {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Durability.class);
 
-    @Override
-    public String statement(String write) {
-        return write;
-    }
+    private Durability() {}
 
-    @Override
-    public void afterCommit(Connection connection) throws SQLException {}
-
-    @Override
-    public SharedSaves.Dialect dialect() {
-        return switch (this) {
-            case POSTGRESQL -> SharedSaves.Dialect.POSTGRESQL;
-            case MYSQL -> SharedSaves.Dialect.MYSQL;
-            case COMMIT, H2_FILE -> SharedSaves.Dialect.NONE;
-        };
-    }
-
-    /** Prepares a database, and warns about settings with which it can still lose commits. */
-    public static Durability prepare(DataSource dataSource, String table) {
+    /**
+     * Prepares a database, and warns about settings with which it can still lose commits.
+     *
+     * @return the statement that must follow a commit; null when the commit is enough
+     */
+    static @Nullable String prepare(DataSource dataSource, Dialect dialect, String table) {
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-        return switch (FirstConnection.to(dataSource).product()) {
-            case "H2" -> ofH2(jdbc);
-            case "PostgreSQL" -> ofPostgres(jdbc, table);
-            case "MariaDB", "MySQL" -> ofMysql(jdbc, table);
-            default -> COMMIT;
-        };
+        if (dialect == Dialect.POSTGRESQL) {
+            checkPostgres(jdbc, table);
+        } else if (dialect == Dialect.MYSQL) {
+            checkMysql(jdbc, table);
+        }
+        return dialect == Dialect.H2 ? ofH2(jdbc) : null;
     }
 
-    private static Durability ofH2(JdbcTemplate jdbc) {
+    private static @Nullable String ofH2(JdbcTemplate jdbc) {
         if (holds(jdbc, "DATABASE_PATH() IS NULL")) {
-            return COMMIT; // in memory
+            return null; // in memory
         }
         try {
             // With a delay, H2 writes in the background, and a checkpoint does not wait for a write that has begun.
             jdbc.execute("SET WRITE_DELAY 0");
-            return H2_FILE;
+            return "CHECKPOINT SYNC"; // H2 never waits for the disk at a commit
         } catch (DataAccessException e) {
             warn(
                     "H2 does not let the application force them to the disk: "
                             + NestedExceptionUtils.getMostSpecificCause(e).getMessage(),
                     "Connect as a user with admin rights");
-            return COMMIT;
+            return null;
         }
     }
 
-    private static Durability ofPostgres(JdbcTemplate jdbc, String table) {
+    private static void checkPostgres(JdbcTemplate jdbc, String table) {
         if (holds(jdbc, "current_setting('fsync') = 'off'")) {
             warn("PostgreSQL does not wait for its disk", "Set fsync=on");
         }
         if (holds(jdbc, "relpersistence = 'u' FROM pg_class WHERE oid = to_regclass(?)", table)) {
             warn("PostgreSQL empties an unlogged table after a crash", "Run ALTER TABLE " + table + " SET LOGGED");
         }
-        return POSTGRESQL;
     }
 
     /** These settings cannot be changed for one session. */
-    private static Durability ofMysql(JdbcTemplate jdbc, String table) {
+    private static void checkMysql(JdbcTemplate jdbc, String table) {
         if (holds(jdbc, "@@innodb_flush_log_at_trx_commit IN (0, 2)")) {
             warn("InnoDB does not wait for its disk at a commit", "Set innodb_flush_log_at_trx_commit=1");
         }
@@ -115,7 +76,26 @@ public enum Durability implements DurableWrites {
                 table.substring(dot + 1))) {
             warn("the engine of their table has no transactions", "Run ALTER TABLE " + table + " ENGINE=InnoDB");
         }
-        return MYSQL;
+        if (fallsBackToAsynchronous(jdbc)) {
+            warn(
+                    "semisynchronous replication stops waiting for the replica after its timeout",
+                    "Set rpl_semi_sync_master_timeout, in MySQL rpl_semi_sync_source_timeout, to 4294967295");
+        }
+    }
+
+    private static boolean fallsBackToAsynchronous(JdbcTemplate jdbc) {
+        Map<String, String> settings = new HashMap<>();
+        try {
+            jdbc.query(
+                    "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%'",
+                    row -> {
+                        settings.put(row.getString(1).replace("master", "source"), row.getString(2));
+                    });
+        } catch (DataAccessException e) {
+            LOGGER.debug("Cannot check the replication", e);
+        }
+        return "ON".equals(settings.get("rpl_semi_sync_source_enabled"))
+                && Double.parseDouble(settings.getOrDefault("rpl_semi_sync_source_timeout", "0")) < Integer.MAX_VALUE;
     }
 
     /** False when the condition cannot be checked, because other products use the names and drivers of these. */

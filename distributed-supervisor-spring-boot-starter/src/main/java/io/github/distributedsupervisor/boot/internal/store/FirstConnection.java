@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -14,6 +16,12 @@ public final class FirstConnection {
     private static final int OPENED_BY_OTHERS = 8_000;
 
     private static final int ATTEMPTS = 5;
+
+    /** Other nodes give their idle connections back within this many seconds. */
+    private static final int ATTEMPTS_WHEN_FULL = 10;
+
+    static final String WHEN_FULL =
+            "Raise the connection limit of the database, or lower spring.datasource.hikari.maximum-pool-size or distributed-supervisor.store.max-connections. A rolling update needs connections for one more node.";
 
     private FirstConnection() {}
 
@@ -27,14 +35,19 @@ public final class FirstConnection {
                         Objects.requireNonNullElse(connection.getMetaData().getDatabaseProductName(), ""),
                         Objects.requireNonNullElse(connection.getMetaData().getURL(), ""));
             } catch (SQLException e) {
-                if (e.getErrorCode() != OPENED_BY_OTHERS || attempt == ATTEMPTS) {
+                boolean full = SqlFailure.of(e) == SqlFailure.SERVER_FULL;
+                if (full && attempt < ATTEMPTS_WHEN_FULL) {
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+                } else if (e.getErrorCode() != OPENED_BY_OTHERS || attempt >= ATTEMPTS) {
                     throw new InvalidSupervisorSetupException(
                             "The database that is to keep the children cannot be reached: "
                                     + Objects.requireNonNullElse(
                                             NestedExceptionUtils.getMostSpecificCause(e)
                                                     .getMessage(),
                                             e.toString()),
-                            "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
+                            full
+                                    ? WHEN_FULL
+                                    : "Correct spring.datasource.*, or set distributed-supervisor.store.type=none.",
                             e);
                 }
             }

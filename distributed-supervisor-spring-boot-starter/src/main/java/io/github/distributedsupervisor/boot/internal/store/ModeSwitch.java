@@ -1,12 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.database.LentConnections;
-import io.github.distributedsupervisor.boot.internal.database.Owner;
-import io.github.distributedsupervisor.boot.internal.database.Tables;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,21 +11,21 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Looks at the start for what nodes with the other type of cluster have left in the database. */
 public final class ModeSwitch {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ModeSwitch.class);
-    private static final int SECONDS = 10;
 
     private final JdbcTemplate jdbc;
+    private final Statements statements;
     private final Tables tables;
     private final Owner owner;
 
-    public ModeSwitch(DataSource dataSource, Tables tables, Owner owner) {
+    public ModeSwitch(DataSource dataSource, Statements statements, Tables tables, Owner owner) {
         this.jdbc = new JdbcTemplate(dataSource);
+        this.statements = statements;
         this.tables = tables;
         this.owner = owner;
     }
@@ -38,10 +34,10 @@ public final class ModeSwitch {
      * For a node that ignores the list: refuses to run beside listed nodes. Deletes an empty list, which would let the
      * next node in the database mode take over at once, beside this one.
      */
-    public void refuseListedNodes(LentConnections connections) {
+    public void refuseListedNodes() {
         List<String> lists;
         try {
-            lists = connections.use(SECONDS, ModeSwitch::mayHaveLists) ? lists() : List.of();
+            lists = Boolean.TRUE.equals(jdbc.execute(ModeSwitch::mayHaveLists)) ? lists() : List.of();
         } catch (DataAccessException e) {
             if (!(e.getMostSpecificCause() instanceof SQLException cause)
                     || !String.valueOf(cause.getSQLState()).startsWith("42")) {
@@ -51,7 +47,9 @@ public final class ModeSwitch {
             return;
         }
         if (lists.contains("")) {
-            jdbc.execute((ConnectionCallback<Boolean>) this::deleteEmptyList);
+            statements
+                    .of(Purpose.WRITE)
+                    .write("DELETE FROM " + tables.group() + Owner.WHERE + " AND nodes = ''", owner.key());
             lists = lists();
         }
         if (!lists.isEmpty() && !lists.contains("")) {
@@ -79,19 +77,6 @@ public final class ModeSwitch {
     private List<String> lists() {
         String sql = "SELECT nodes FROM " + tables.group() + Owner.WHERE;
         return jdbc.query(sql, (row, number) -> row.getString(1), owner.cluster(), owner.supervisor());
-    }
-
-    private boolean deleteEmptyList(Connection connection) throws SQLException {
-        String sql = "DELETE FROM " + tables.group() + Owner.WHERE + " AND nodes = ''";
-        try (PreparedStatement delete = connection.prepareStatement(sql)) {
-            delete.setString(1, owner.cluster());
-            delete.setString(2, owner.supervisor());
-            boolean deleted = delete.executeUpdate() > 0;
-            if (!connection.getAutoCommit()) {
-                connection.commit();
-            }
-            return deleted;
-        }
     }
 
     /** For the first node in the database mode: warns when the children were stored under another cluster name. */

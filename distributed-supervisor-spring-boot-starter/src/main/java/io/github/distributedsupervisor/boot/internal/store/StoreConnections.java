@@ -1,190 +1,296 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.boot.internal.database.LentConnections;
-import java.sql.Connection;
-import java.sql.DatabaseMetaData;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.sql.SQLTransientConnectionException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
-import javax.sql.DataSource;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.ConnectionCallback;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 
 /**
- * Lends connections to the store, and replaces those that have become useless. If possible, they come from a pool of its
- * own, because callers that wait for the store may hold all connections of the application.
+ * All connections of this node for its supervisors. They are not those of the application, whose transactions may hold all
+ * of these while they wait for a child.
+ *
+ * <p>The limit counts connections <em>on the server</em>, which a usual pool cannot do: a statement that waits for a
+ * synchronous replica stays there after its client has closed the socket. So such a statement keeps its place until the
+ * server says that it has ended. Logins run on threads of their own, so one that is too slow for its statement serves the
+ * next one. Any thread.
  */
-public final class StoreConnections implements LentConnections, AutoCloseable {
+final class StoreConnections implements AutoCloseable {
 
-    /** The name of the bean with which an application gives the store a data source of its own. */
-    public static final String DATA_SOURCE_BEAN = "supervisorStoreDataSource";
+    /** A statement waits so long for a connection that is in use before another one is opened. */
+    private static final long GROW_MILLIS = 20;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(StoreConnections.class);
-    private static final int UNKNOWN = -1;
-    /** The SQL states of invalid values, violated constraints and deadlocks. */
-    private static final Pattern ABOUT_DATA = Pattern.compile("(22|23|40)...");
+    private static final long IDLE_MILLIS = 5_000;
+    private static final long AFTER_FAILED_LOGIN_MILLIS = 250;
 
-    private static final String READ_ONLY_STATE = "25006";
-    /** Many databases have no SQL state for it. */
-    private static final Pattern READ_ONLY = Pattern.compile("(?i)read.only");
+    /** After this time, another login may overtake one that has no answer. */
+    private static final long SLOW_LOGIN_MILLIS = 3_000;
 
-    private static final int ABORTS_PER_SECOND = 20;
+    /** After this time, a login gives up its place, whatever the driver and the URL say. */
+    private static final long LOGIN_MILLIS = 30_000;
 
-    private final DataSource given;
-    private volatile JdbcTemplate jdbc;
-    private volatile @Nullable OwnPool own;
-    private long second;
-    private int replacedInSecond;
+    private final Connector connector;
+    private final int limit;
 
-    public StoreConnections(DataSource given) {
-        this.given = given;
-        this.jdbc = new JdbcTemplate(given);
-    }
+    /** The one that was used last comes last. */
+    private final List<Link> idle = new ArrayList<>();
 
-    /** Stops using the connections of the given data source, or warns that this is not possible. */
-    public void separate() {
-        String why = given instanceof AbstractDriverBasedDataSource ? null : openOwnPool(); // null for no pool at all
-        if (why != null) {
-            LOGGER.warn(
-                    "The store of the supervisor shares the connections of the application, because {}. While"
-                            + " transactions hold all of them, no child can start and nothing is saved. Give the store"
-                            + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
-                    why,
-                    DATA_SOURCE_BEAN);
+    private final List<Place> inUse = new ArrayList<>();
+    private final List<Place> abandoned = new ArrayList<>();
+    private final List<Purpose> waiting = new ArrayList<>();
+
+    /** When each login that is under way began. */
+    private final Map<Thread, Long> logins = new HashMap<>();
+
+    private @Nullable FailedLogin failedLogin;
+    private boolean closed;
+
+    private record FailedLogin(SQLException cause, long nanos) {}
+
+    /** The right to run statements. No two places have the same number at the same time. */
+    static final class Place {
+        final int number;
+        final Purpose purpose;
+        private volatile @Nullable Link link;
+
+        private Place(int number, Purpose purpose, @Nullable Link link) {
+            this.number = number;
+            this.purpose = purpose;
+            this.link = link;
+        }
+
+        Link link() {
+            return Objects.requireNonNull(link);
         }
     }
 
-    /** Returns why that is not possible, or null. */
-    private @Nullable String openOwnPool() {
-        OwnPool pool = null;
+    StoreConnections(Connector connector, int limit) {
+        this.connector = connector;
+        this.limit = limit;
+        connector.takeFirst().ifPresent(idle::add);
+    }
+
+    int limit() {
+        return limit;
+    }
+
+    /** Waits for a connection. It must be given back or discarded. */
+    Place take(Purpose purpose, int seconds) throws SQLException {
+        Place place = awaitPlace(purpose, seconds * 1_000L);
         try {
-            pool = OwnPool.like(given);
-            if (pool == null) {
-                return "its DataSource is not a single HikariCP pool";
+            if (place.link == null) {
+                place.link = connector.borrow();
             }
-            if (!placeOf(pool.dataSource()).equals(placeOf(given))) {
-                return "its DataSource changes the database, user or schema of the connections of its pool";
-            }
-            jdbc = new JdbcTemplate(pool.dataSource());
-            own = pool;
-            return null;
-        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-            return "a second pool cannot be opened: " + NestedExceptionUtils.getMostSpecificCause(e);
+            return place;
         } finally {
-            if (pool != null && own == null) {
-                pool.close();
+            if (place.link == null) {
+                free(place);
             }
         }
     }
 
-    /** What decides which table a name means. */
-    private static List<@Nullable String> placeOf(DataSource dataSource) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
-            DatabaseMetaData about = connection.getMetaData();
-            return Arrays.asList(about.getURL(), about.getUserName(), connection.getCatalog(), connection.getSchema());
-        }
-    }
-
-    /** Runs an action, and once more if its connection may be the reason for a failure. It must be repeatable. */
-    @Override
-    public <T> T use(int seconds, ConnectionCallback<T> action) {
-        AtomicBoolean useless = new AtomicBoolean();
-        ConnectionCallback<T> limited = connection -> {
-            int usual = limitAnswers(connection, (int) TimeUnit.SECONDS.toMillis(seconds));
-            try {
-                return action.doInConnection(connection);
-            } catch (SQLException e) {
-                useless.set(replaceAfter(e, connection));
-                throw e;
-            } finally {
-                if (usual != UNKNOWN) {
-                    limitAnswers(connection, usual);
+    private synchronized Place awaitPlace(Purpose purpose, long millis) throws SQLException {
+        long began = System.nanoTime();
+        waiting.add(purpose);
+        try {
+            while (!closed && millisSince(began) < millis) {
+                Place place = hasTurn(purpose) ? findPlace(purpose, began) : null;
+                if (place != null) {
+                    return place;
                 }
+                wait(GROW_MILLIS);
             }
-        };
+            throw new StoreBusyException(whyNone(), failedLogin == null ? null : failedLogin.cause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLTransientConnectionException("interrupted while waiting for a connection", e);
+        } finally {
+            waiting.remove(purpose);
+            notifyAll();
+        }
+    }
+
+    private boolean hasTurn(Purpose purpose) {
+        for (Purpose each : Purpose.values()) {
+            if (each.rank < purpose.rank && waiting.contains(each)) {
+                return false;
+            }
+            if (each.rank <= purpose.rank
+                    && taken().filter(place -> place.purpose.rank >= each.rank).count() >= each.shareOf(limit)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Stream<Place> taken() {
+        return Stream.concat(inUse.stream(), abandoned.stream());
+    }
+
+    /** Null while the caller has to wait. A place without a link borrows one. */
+    private @Nullable Place findPlace(Purpose purpose, long began) throws SQLException {
+        if (purpose.isForChildren() && connector.lendsForChildren()) {
+            return occupy(purpose, null);
+        }
+        if (!idle.isEmpty()) {
+            return occupy(purpose, idle.remove(idle.size() - 1));
+        }
+        boolean oneComesBack = inUse.stream().anyMatch(this::keepsLinkOf);
+        if (!oneComesBack || millisSince(began) >= GROW_MILLIS) {
+            beginLogin();
+        }
+        if (oneComesBack || failedLogin == null) {
+            return null;
+        }
+        if (SqlFailure.of(failedLogin.cause()) == SqlFailure.SERVER_FULL) {
+            return occupy(purpose, null); // the application's pool has got the last ones
+        }
+        if (failedLogin.nanos() - began > 0) {
+            throw failedLogin.cause();
+        }
+        return null;
+    }
+
+    private boolean keepsLinkOf(Place place) {
+        Link link = place.link;
+        return link != null && (!link.borrowed || (!connector.logsIn() && place.purpose == Purpose.MEMBERSHIP));
+    }
+
+    private Place occupy(Purpose purpose, @Nullable Link link) {
+        BitSet numbers = new BitSet();
+        taken().forEach(place -> numbers.set(place.number));
+        Place place = new Place(numbers.nextClearBit(0), purpose, link);
+        inUse.add(place);
+        return place;
+    }
+
+    private String whyNone() {
+        if (closed) {
+            return "the application is closed";
+        }
+        if (failedLogin != null) {
+            return "no connection to the database: " + failedLogin.cause().getMessage();
+        }
+        if (!logins.isEmpty()) {
+            return "no connection to the database: the login has no answer yet";
+        }
+        return "all connections that distributed-supervisor.store.max-connections=" + limit + " allows are in use"
+                + (abandoned.isEmpty()
+                        ? ""
+                        : ", " + abandoned.size()
+                                + " of them by statements that the database has not answered. Check whether its commits wait for a synchronous replica or a disk");
+    }
+
+    // ---- logins
+
+    private void beginLogin() {
+        logins.values().removeIf(began -> millisSince(began) > LOGIN_MILLIS);
+        if (logins.size() + taken().count() >= limit
+                || logins.values().stream().anyMatch(began -> millisSince(began) < SLOW_LOGIN_MILLIS)
+                || (failedLogin != null && millisSince(failedLogin.nanos()) < AFTER_FAILED_LOGIN_MILLIS)) {
+            return;
+        }
+        Thread thread = new Thread(this::logIn, "distributed-supervisor-login");
+        thread.setDaemon(true);
+        thread.start();
+        logins.put(thread, System.nanoTime());
+    }
+
+    private void logIn() {
         try {
-            return Objects.requireNonNull(jdbc.execute(limited));
-        } catch (DataAccessException e) {
-            if (!useless.get()) {
-                throw e;
+            Link link = connector.open();
+            if (!loggedIn(link)) {
+                link.close();
             }
-            LOGGER.debug("Trying again with another connection", e);
-            return Objects.requireNonNull(jdbc.execute(limited));
+        } catch (SQLException e) {
+            loginFailed(e);
+        } catch (RuntimeException e) {
+            loginFailed(new SQLException(e.toString(), e));
         }
     }
 
-    /**
-     * Returns whether another connection may do better. A pool notices by itself that a connection is closed. But it
-     * keeps one that still answers, for example from a server that is read-only since a failover.
-     */
-    private boolean replaceAfter(SQLException failure, Connection connection) {
-        String state = String.valueOf(failure.getSQLState());
-        if (ABOUT_DATA.matcher(state).matches()) {
-            return false;
-        }
-        OwnPool pool = own;
-        if (pool != null) {
-            if (mayReplace(1)) {
-                pool.replaceConnections();
-            }
-            return true;
-        }
-        // the application may use this connection too, so it is ended only when it is certainly useless
-        boolean readOnly = state.equals(READ_ONLY_STATE)
-                || READ_ONLY.matcher(String.valueOf(failure.getMessage())).find();
-        if (readOnly && mayReplace(ABORTS_PER_SECOND)) {
-            try {
-                connection.abort(Runnable::run);
-                return true;
-            } catch (SQLException | AbstractMethodError e) {
-                LOGGER.debug("Cannot end a read-only connection", e);
-            }
-        }
-        return false;
+    /** Returns false when the connection comes too late. */
+    private synchronized boolean loggedIn(Link link) {
+        failedLogin = null;
+        notifyAll();
+        return logins.remove(Thread.currentThread()) != null && !closed && idle.add(link);
     }
 
-    /** A database that refuses everything must not be flooded with new connections. */
-    private synchronized boolean mayReplace(int perSecond) {
-        long now = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
-        if (now != second) {
-            second = now;
-            replacedInSecond = 0;
-        }
-        return ++replacedInSecond <= perSecond;
+    private synchronized void loginFailed(SQLException cause) {
+        logins.remove(Thread.currentThread());
+        failedLogin = new FailedLogin(cause, System.nanoTime());
+        notifyAll();
     }
 
-    /**
-     * Limits how long a connection waits for an answer. Otherwise it would take many minutes until the operating system
-     * notices that a database is gone.
-     *
-     * @return the previous limit; {@link #UNKNOWN} when the driver has none or the connection is broken
-     */
-    private static int limitAnswers(Connection connection, int millis) {
-        try {
-            int before = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, millis);
-            return before;
-        } catch (SQLException | AbstractMethodError e) {
-            LOGGER.trace("No limit for answers of the database", e);
-            return UNKNOWN;
+    // ---- after a statement
+
+    /** Also closes the connections that were not needed for some time. Statements come every few seconds. */
+    void giveBack(Place place) {
+        Link link = place.link();
+        List<Link> ending;
+        synchronized (this) {
+            ending = takeIdle(IDLE_MILLIS);
+            if (!closed && keepsLinkOf(place) && millisSince(link.openedNanos) < connector.lifetimeMillis()) {
+                link.idleSinceNanos = System.nanoTime();
+                idle.add(link);
+            } else {
+                ending.add(link);
+            }
+            free(place);
         }
+        ending.forEach(Link::close);
+    }
+
+    /** Closes a connection, and the idle ones, which lead to the same server. */
+    void discard(Place place, boolean mayStillRun) {
+        place.link().close();
+        takeIdle(0).forEach(Link::close);
+        synchronized (this) {
+            if (mayStillRun) {
+                abandoned.add(place);
+            }
+            free(place);
+        }
+    }
+
+    /** The places whose statements may still run on the server. */
+    synchronized List<Place> abandoned() {
+        return List.copyOf(abandoned);
+    }
+
+    /** Called when the server does not run the statement of an abandoned place any more. */
+    synchronized void ended(Place place) {
+        abandoned.remove(place);
+        notifyAll();
+    }
+
+    private synchronized void free(Place place) {
+        inUse.remove(place);
+        notifyAll();
+    }
+
+    private synchronized List<Link> takeIdle(long leastMillis) {
+        List<Link> taken = new ArrayList<>();
+        idle.removeIf(link -> millisSince(link.idleSinceNanos) >= leastMillis && taken.add(link));
+        return taken;
+    }
+
+    static long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
     @Override
     public void close() {
-        OwnPool pool = own;
-        if (pool != null) {
-            pool.close();
+        synchronized (this) {
+            closed = true;
         }
+        takeIdle(0).forEach(Link::close);
     }
 }

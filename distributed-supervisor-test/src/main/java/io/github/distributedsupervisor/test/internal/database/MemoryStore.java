@@ -1,14 +1,16 @@
 package io.github.distributedsupervisor.test.internal.database;
 
-import io.github.distributedsupervisor.internal.group.ClusterDatabase;
-import io.github.distributedsupervisor.internal.group.FencedStore;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase.Rows;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -88,15 +90,7 @@ record MemoryStore(
 
         @Override
         public boolean beat(Group expected) {
-            return change(
-                    is(expected),
-                    row -> new Group(
-                            row.term(),
-                            row.beat() + 1,
-                            row.nodes(),
-                            row.waitMillis(),
-                            row.leaseMillis(),
-                            row.toleranceMillis()));
+            return change(is(expected).and(row -> row.continues(expected)), row -> row.withBeat(row.beat() + 1));
         }
 
         @Override
@@ -118,9 +112,6 @@ record MemoryStore(
         public boolean hasChildren() {
             return run(rows -> !rows.children.isEmpty());
         }
-
-        @Override
-        public void close() {}
     }
 
     private final class Fenced implements FencedStore {
@@ -132,11 +123,6 @@ record MemoryStore(
         }
 
         @Override
-        public Set<String> names() {
-            return MemoryStore.this.names();
-        }
-
-        @Override
         public Map<String, byte[]> load(Collection<String> names) {
             return MemoryStore.this.load(names);
         }
@@ -145,34 +131,38 @@ record MemoryStore(
         public Map<String, Version> versions() {
             return run(rows -> {
                 Map<String, Version> versions = new HashMap<>();
-                rows.children.forEach((name, child) ->
-                        versions.put(name, new Version(child.incarnation(), child.revision(), child.removed())));
+                rows.children.forEach((name, child) -> versions.put(name, Version.of(child)));
                 return versions;
             });
         }
 
         @Override
-        public void save(StoredChild child) {
-            run(rows -> {
-                if (!rows.group.lists(node)) {
-                    throw new IllegalStateException(
-                            "the database has refused the save, because it does not list the node " + node
-                                    + " as active");
-                }
-                return rows.children.merge(child.name(), child, (old, next) -> isNewer(old, next) ? old : next);
-            });
+        public List<WriteResult> saveAll(List<StoredChild> children) {
+            return run(
+                    rows -> children.stream().map(child -> saveIn(rows, child)).toList());
         }
 
-        private boolean isNewer(StoredChild one, StoredChild other) {
-            return one.incarnation() > other.incarnation()
-                    || (one.incarnation() == other.incarnation() && one.revision() > other.revision());
+        private WriteResult saveIn(Rows rows, StoredChild child) {
+            if (!rows.group.lists(node)) {
+                return WriteResult.REFUSED;
+            }
+            StoredChild old = rows.children.get(child.name());
+            if (old != null && Version.of(old).isAfter(Version.of(child))) {
+                return WriteResult.SUPERSEDED;
+            }
+            rows.children.put(child.name(), child);
+            return WriteResult.SAVED;
         }
 
         @Override
-        public void forget(String name) {
-            run(rows -> {
-                StoredChild child = rows.children.get(name);
-                return child != null && child.removed() && rows.group.lists(node) && rows.children.remove(name, child);
+        public WriteResult delete(String name) {
+            return run(rows -> {
+                if (!rows.group.lists(node)) {
+                    return WriteResult.REFUSED;
+                }
+                return rows.children.computeIfPresent(name, (same, child) -> child.removed() ? null : child) == null
+                        ? WriteResult.SAVED
+                        : WriteResult.SUPERSEDED;
             });
         }
     }

@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.internal.cluster;
+
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What operators and callers learn about the right of this node to run children. Any thread. */
+public interface AuthorityStatus {
+
+    /** Why no children start now; null when nothing is missing. */
+    @Nullable
+    String shortage();
+
+    /** Throws an exception when this node knows nothing about the children, because it is a standby. */
+    default void requireAccess() {}
+
+    /** Declares that the missing nodes will not come back. Returns how many they were. */
+    int acceptLosses();
+
+    NodeReport.Lease report();
+
+    default Optional<NodeRole> role() {
+        return Optional.empty();
+    }
+}

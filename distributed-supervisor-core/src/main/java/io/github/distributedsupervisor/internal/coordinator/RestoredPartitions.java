@@ -1,0 +1,231 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.cluster.PartitionTable;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows for which partitions the map has all records of the store, and has the others restored.
+ * A partition is checked when this node becomes its
+ * coordinator, and again when records are missing in it. After a member has left or this node was cut off, all its
+ * partitions are checked again, because the copies in the grid may be lost or outdated. Until a partition is checked, it
+ * is not known whether a name in it is free. Failed attempts are repeated.
+ *
+ * <p>The database mode compares all records at these times by itself, so only missing records lead to a restore there.
+ */
+public final class RestoredPartitions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoredPartitions.class);
+
+    private static final long MEND_MILLIS = 500;
+
+    private final Records records;
+    private final PartitionTable partitions;
+    private final Time time;
+    private final Executor executor;
+    private final boolean comparedElsewhere;
+    private final CompletableFuture<Boolean> first = new CompletableFuture<>();
+    private final Set<Integer> checked = new HashSet<>();
+    private Set<String> members = Set.of();
+
+    private final Set<String> unreadable = new HashSet<>();
+    private long mendedMillis = Long.MIN_VALUE / 2;
+    private boolean underWay;
+    /** Whether the running attempt began before {@link #checkAgain}. */
+    private boolean outdated;
+
+    private @Nullable Throwable failure;
+
+    /**
+     * @param executor runs the tasks that wait for the store
+     * @param comparedElsewhere true in the database mode
+     */
+    public RestoredPartitions(
+            Records records, PartitionTable partitions, Time time, Executor executor, boolean comparedElsewhere) {
+        this.comparedElsewhere = comparedElsewhere;
+        if (comparedElsewhere) {
+            IntStream.range(0, partitions.count()).forEach(checked::add);
+        }
+        this.time = time;
+        this.records = records;
+        this.partitions = partitions;
+        this.executor = executor;
+        if (!records.isStored()) {
+            first.complete(true);
+        }
+    }
+
+    /** Completes after the first attempt to read the store, also when it failed. */
+    public CompletableFuture<Boolean> first() {
+        return first;
+    }
+
+    /** The answer to a request while it is not known whether the name is free; null when it is known. */
+    synchronized @Nullable NodeReply whyNotYet(String name) {
+        if (!records.isStored()
+                || (checked.contains(partitions.partitionOf(name))
+                        && partitions.members().containsAll(members))) {
+            return null;
+        }
+        return failure == null
+                ? NodeReply.RETRY
+                : NodeReply.failed(FailureText.failureOf(failure, 0, time.epochMillis()));
+    }
+
+    /**
+     * Starts to check the partitions that are not checked yet.
+     *
+     * @param coordinated the partitions that this node coordinates
+     * @param sweep whether to repeat a failed attempt
+     * @param checks gets the partitions in which records may have been restored
+     */
+    synchronized void check(Set<Integer> coordinated, Set<String> currentMembers, boolean sweep, Checks checks) {
+        if (!records.isStored()) {
+            return;
+        }
+        if (!currentMembers.containsAll(members)) {
+            checkAgain();
+        }
+        members = currentMembers;
+        if (!comparedElsewhere) {
+            checked.retainAll(coordinated);
+        }
+        if (checked.containsAll(coordinated)) {
+            first.complete(true);
+            if (sweep && !underWay && records.needsWriteBack()) {
+                execute(this::writeBack);
+            }
+        } else if (!underWay && (failure == null || sweep)) {
+            Set<Integer> unchecked = new HashSet<>(coordinated);
+            unchecked.removeAll(checked);
+            outdated = false;
+            execute(() -> restore(unchecked, checks));
+        }
+    }
+
+    /** Marks all partitions as unchecked, because nodes that this one does not reach may have saved records. */
+    public synchronized void checkAgain() {
+        if (!comparedElsewhere) {
+            checked.clear();
+            outdated = true;
+        }
+    }
+
+    /**
+     * Marks the partitions of these names as unchecked, because their records were removed from the grid. The next
+     * check restores the records from the store.
+     */
+    synchronized void compareAgain(Set<String> missing) {
+        missing.forEach(name -> checked.remove(partitions.partitionOf(name)));
+    }
+
+    /**
+     * Logs each unreadable record once, and tries again to load those that are unreadable in the store.
+     *
+     * @param names the names that a pass has checked
+     * @param coordinated the records that it has found and that this node coordinates
+     */
+    synchronized void see(Set<String> names, List<ChildRecord> coordinated, Runnable wake) {
+
+        List<ChildRecord> placeholders =
+                coordinated.stream().filter(ChildRecord::unreadable).toList();
+        for (ChildRecord record : placeholders) {
+            ChildFailure why = record.history().lastFailure();
+            if (!unreadable.contains(record.name()) && why != null) {
+                LOG.error("child '{}' does not run: {}", record.name(), why.summary());
+            }
+        }
+        unreadable.removeIf(names::contains);
+        placeholders.forEach(record -> unreadable.add(record.name()));
+        List<ChildRecord> stored =
+                placeholders.stream().filter(ChildRecord::isUnreadableInStore).toList();
+        if (!stored.isEmpty() && !underWay && time.millis() - mendedMillis >= MEND_MILLIS) {
+            mendedMillis = time.millis();
+            execute(() -> mend(stored, wake));
+        }
+    }
+
+    private void writeBack() {
+        try {
+            records.writeBack(partitions.keysWhere((partition, owner) -> true));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            LOG.debug("the records are written back at the next sweep", e);
+        } finally {
+            over();
+        }
+    }
+
+    private void mend(List<ChildRecord> standIns, Runnable wake) {
+        try {
+            records.reloadUnreadable(standIns);
+            wake.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            LOG.debug("cannot look again for records that cannot be read", e);
+        } finally {
+            over();
+        }
+    }
+
+    private synchronized void over() {
+        underWay = false;
+    }
+
+    private void execute(Runnable task) {
+        try {
+            executor.execute(task);
+            underWay = true;
+        } catch (RejectedExecutionException e) {
+            LOG.debug("closed", e);
+        }
+    }
+
+    private void restore(Set<Integer> numbers, Checks checks) {
+        try {
+            int restored = records.restore(partitions.keysOf(numbers));
+            finished(numbers, null);
+            if (restored > 0) {
+                LOG.info("{} records of children restored from the store", restored);
+            }
+            checks.partitions(numbers, 0, WorkQueue.Urgency.SOON);
+            checks.look();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Throwable e) { // an error too, because the attempt must be repeated
+            if (finished(Set.of(), e)) {
+                LOG.warn("the children in the store cannot be restored yet: {}", e.toString());
+            }
+            LOG.debug("the children in the store cannot be restored yet", e);
+        } finally {
+            first.complete(true);
+        }
+    }
+
+    /** Notes the result of an attempt. Returns whether the store has just begun to fail or to work again. */
+    private synchronized boolean finished(Set<Integer> numbers, @Nullable Throwable newFailure) {
+        if (!outdated) {
+            checked.addAll(numbers);
+        }
+        boolean news = (failure == null) != (newFailure == null);
+        failure = newFailure;
+        underWay = false;
+        return news;
+    }
+}

@@ -1,0 +1,27 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.spi.ChildStore;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store whose database also decides which nodes run children. A supervisor that is built with such a store is in the
+ * database mode. It writes records only through {@link #fencedFor}.
+ */
+public interface ClusterDatabase extends ChildStore {
+
+    /** Opens the row with the list of nodes. Called once for each supervisor. Does not block. */
+    GroupStore openGroup();
+
+    /** The store for the node with this id in the list. */
+    FencedStore fencedFor(String node);
+
+    /** How long children run on while no node reaches the database, or {@link Group#FOREVER}. */
+    long toleranceMillis();
+
+    /** Where a node locks the file that tells a later process of this machine that it has died; null for nowhere. */
+    @Nullable
+    Path lockDirectory();
+}

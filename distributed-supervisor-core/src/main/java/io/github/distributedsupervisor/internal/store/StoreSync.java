@@ -1,0 +1,285 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.RecordMerge;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.spi.ChildStore;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the map with the store, some partitions at a time, and copies records in both directions. Only versions are
+ * compared, so a state is read or written only where the two differ. Methods that throw an exception block, and throw it
+ * when the store or the map does not answer.
+ */
+public class StoreSync {
+
+    private static final int LOADED_AT_ONCE = 100;
+    private static final int COMPARED_AT_ONCE = 5_000;
+    private static final int MOST_RELOADED = 500;
+    private static final long PUT_SECONDS = 60;
+
+    /** A lost node may not have saved changes that are younger. */
+    private static final long RECENTLY_MILLIS = 60_000;
+
+    private final Registry map;
+    private final StoreWrites writes;
+    private final Time time;
+
+    /** What happens where the map and the store differ. */
+    public enum Rule {
+        /**
+         * Loads what the map lacks, and a later child in the place of a tombstone, which may come from an outdated backup.
+         * Saves the records of children without a host; the others are saved by the nodes that claim them.
+         */
+        MAP_WINS,
+        /** Brings both to the later change of each record, by the rules of a merge. Needs a {@link FencedStore}. */
+        LATER_WINS,
+        /** Saves each record that is ahead of its row, and loads nothing. */
+        WRITE_BACK
+    }
+
+    /**
+     * What the work with a store needs.
+     *
+     * @param threads run the calls of the store, which may block
+     * @param onWentBack hears that the store has lost confirmed changes; must not block
+     */
+    public record Setup(ChildStore store, Executor threads, Timer timer, Time time, Consumer<String> onWentBack) {}
+
+    public StoreSync(Registry map, Setup setup) {
+        this.map = map;
+        this.time = setup.time();
+        this.writes = new StoreWrites(
+                setup, map::whole, map.localMember().getAddress().toString());
+    }
+
+    StoreWrites writes() {
+        return writes;
+    }
+
+    /**
+     * Compares partitions, and returns the number of records that were copied into the map.
+     *
+     * @param partitionKeys one key from each partition, in the order in which they are compared
+     */
+    public int compare(List<Object> partitionKeys, Rule rule) throws Exception {
+        StoreReader reader = writes.reader();
+        Map<String, Version> rows = reader.versions(); // first, so that the map is not behind only by chance
+        Map<Integer, List<String>> names = rows.keySet().stream().collect(Collectors.groupingBy(map::partitionOf));
+        int atOnce = Math.max(1, (int) ((long) partitionKeys.size() * COMPARED_AT_ONCE / (rows.size() + 1)));
+        int copied = 0;
+        for (int from = 0; from < partitionKeys.size(); from += atOnce) {
+            List<Object> keys = partitionKeys.subList(from, Math.min(partitionKeys.size(), from + atOnce));
+            Map<String, ChildRecord> records = new HashMap<>();
+            for (ChildRecord record : map.inPartitions(new HashSet<>(keys))) {
+                records.put(record.name(), record);
+                if (isSaved(rule, record, rows.get(record.name()))) {
+                    save(record);
+                }
+            }
+            List<String> wanted = keys.stream()
+                    .flatMap(key -> names.getOrDefault(map.partitionOf(key), List.of()).stream())
+                    .filter(name -> isLoaded(rule, records.get(name), Objects.requireNonNull(rows.get(name))))
+                    .sorted()
+                    .toList();
+            copied += load(
+                    reader, wanted, stored -> copy(rule, records.get(stored.name()), rows.get(stored.name()), stored));
+        }
+        return copied;
+    }
+
+    private boolean isSaved(Rule rule, ChildRecord record, @Nullable Version row) {
+        return !record.unreadable()
+                && switch (rule) {
+                    case MAP_WINS ->
+                        record.host() == null
+                                && (StoreReader.UNKNOWN.equals(row) ? mayBeUnsaved(record) : isAhead(record, row));
+                    case LATER_WINS -> row == null; // otherwise the merge decides
+                    case WRITE_BACK -> isAhead(record, row);
+                };
+    }
+
+    private boolean mayBeUnsaved(ChildRecord record) {
+        return writes.wasUnavailableRecently() || record.changedAt() > time.epochMillis() - RECENTLY_MILLIS;
+    }
+
+    private static boolean isAhead(ChildRecord record, @Nullable Version row) {
+        return row == null || Version.of(record).isAfter(row);
+    }
+
+    private static boolean isLoaded(Rule rule, @Nullable ChildRecord record, Version row) {
+        boolean differs =
+                record == null || (!record.unreadable() && !Version.of(record).equals(row));
+        return differs
+                && switch (rule) {
+                    case MAP_WINS -> record == null || !record.live();
+                    case LATER_WINS -> true;
+                    case WRITE_BACK -> false;
+                };
+    }
+
+    /** Completes with whether the record in the map was replaced. */
+    private CompletableFuture<Boolean> copy(
+            Rule rule, @Nullable ChildRecord seen, @Nullable Version row, ChildRecord stored) {
+        if (rule == Rule.MAP_WINS) {
+            return seen == null || isLaterChild(stored, seen)
+                    ? put(seen, stored)
+                    : CompletableFuture.completedFuture(false);
+        }
+        return stored.unreadable() && seen != null && isAhead(seen, row)
+                ? CompletableFuture.completedFuture(false)
+                : merge(null, stored); // a refusal returns the whole record of the map
+    }
+
+    private static boolean isLaterChild(ChildRecord stored, ChildRecord tombstone) {
+        return stored.live()
+                && !stored.unreadable()
+                && stored.incarnation() > tombstone.incarnation()
+                && !stored.startId().equals(tombstone.startId());
+    }
+
+    private CompletableFuture<Boolean> put(@Nullable ChildRecord expected, ChildRecord stored) {
+        return map.put(stored.name(), expected, stored).thenApplyAsync(Outcome::applied, Runnable::run);
+    }
+
+    private CompletableFuture<Boolean> merge(@Nullable ChildRecord current, ChildRecord stored) {
+        if (current != null && (current.unreadable() || ChildRecord.same(current, stored))) {
+            return CompletableFuture.completedFuture(false);
+        }
+        ChildRecord winner = stored.unreadable() ? stored : RecordMerge.merge(current, stored, true);
+        if (current != null && ChildRecord.same(current, winner)) {
+            save(current);
+            return CompletableFuture.completedFuture(false);
+        }
+        if (current != null
+                && ChildRecord.same(winner, stored)
+                && current.revision() >= stored.revision()
+                && !stored.unreadable()) {
+            // a replacement would raise its revision, and it would then look newer than later changes of its host
+            return map.put(stored.name(), current, null)
+                    .thenComposeAsync(
+                            answer -> merge(answer.applied() ? null : answer.current(), stored), Runnable::run);
+        }
+        return map.put(stored.name(), current, winner)
+                .thenComposeAsync(
+                        answer -> {
+                            ChildRecord found = answer.current();
+                            if (!answer.applied()) {
+                                return merge(found, stored);
+                            }
+                            if (found != null && !found.unreadable() && !ChildRecord.same(found, stored)) {
+                                save(found);
+                            }
+                            return CompletableFuture.completedFuture(true);
+                        },
+                        Runnable::run);
+    }
+
+    private void save(ChildRecord record) {
+        var unused = writes.save(record, Wait.NOT_AT_ALL);
+    }
+
+    /** Loads a few megabytes at a time. Returns for how many records the action has completed with true. */
+    private static int load(
+            StoreReader reader, Collection<String> names, Function<ChildRecord, CompletableFuture<Boolean>> action)
+            throws Exception {
+        int copied = 0;
+        Portions<String> portions = new Portions<>(names, LOADED_AT_ONCE);
+        while (portions.hasNext()) {
+            List<CompletableFuture<Boolean>> copies = new ArrayList<>();
+            for (ChildRecord stored : reader.load(portions.next()).values()) {
+                portions.count(stored.bytes());
+                copies.add(action.apply(stored));
+            }
+            for (CompletableFuture<Boolean> each : copies) {
+                copied += Boolean.TRUE.equals(await(each)) ? 1 : 0;
+            }
+        }
+        return copied;
+    }
+
+    private static <T> @Nullable T await(CompletableFuture<T> change) throws Exception {
+        try {
+            return change.get(PUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            // a record on a member without this library can be left out, because its child could not start anyway
+            if (!Registry.isOfForeignMember(e)) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    void reloadUnreadable(List<ChildRecord> placeholders) throws Exception {
+        Map<String, ChildRecord> withoutRow = new HashMap<>();
+        placeholders.stream().limit(MOST_RELOADED).forEach(record -> withoutRow.put(record.name(), record));
+        load(writes.reader(), List.copyOf(withoutRow.keySet()), stored -> {
+            ChildRecord placeholder = withoutRow.remove(stored.name());
+            return stored.unreadable() ? CompletableFuture.completedFuture(false) : put(placeholder, stored);
+        });
+        for (ChildRecord placeholder : withoutRow.values()) {
+            await(map.put(placeholder.name(), placeholder, null));
+        }
+    }
+
+    void writeBack(List<Object> partitionKeys) throws Exception {
+        long losses = writes.losses().count();
+        compare(partitionKeys, Rule.WRITE_BACK);
+        writes.losses().writtenBack(losses);
+    }
+
+    // ---- for the database mode
+
+    /** Reports that the database has lost confirmed changes, and what shows it. */
+    public void wentBack(String evidence) {
+        writes.losses().found(evidence);
+    }
+
+    /** Forgets the changes that the store does not have, because other nodes have taken over the children. */
+    public void dropUnsaved() {
+        writes.dropAll();
+    }
+
+    /** Removes all records from the map, but not from the store. Blocks. */
+    public void clearMap() {
+        map.clear();
+    }
+
+    /** Moves the records of these partitions from the map to the receiver, one at a time, which needs no more memory. */
+    public void takeOut(List<Object> partitionKeys, Consumer<ChildRecord> receiver) throws Exception {
+        for (Object key : partitionKeys) {
+            for (ChildRecord found : map.inPartitions(Set.of(key))) {
+                ChildRecord record = found.isOutline() ? map.whole(found.name()) : found;
+                if (record != null && !record.unreadable()) {
+                    receiver.accept(record);
+                    await(map.put(record.name(), record, null));
+                }
+            }
+        }
+    }
+
+    /** Merges a record that was taken out into the map. */
+    public void putBack(ChildRecord record) throws Exception {
+        await(merge(null, record));
+    }
+}

@@ -1,0 +1,366 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.store.UnsavedRecords.Attempt;
+import io.github.distributedsupervisor.internal.store.UnsavedRecords.Taken;
+import io.github.distributedsupervisor.internal.store.UnsavedRecords.Waiter;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves records in a {@link ChildStore}, and reports a result for each. Only the newest record of each name waits here.
+ * While the store does not answer, a small request is repeated, and afterwards all waiting records are saved.
+ *
+ * <p>If the store answers but refuses a record, only this record is tried again later. The others are not affected: when
+ * a batch fails, each of its records is saved alone.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the probe also tells its listener
+final class StoreWrites {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreWrites.class);
+
+    /** The time of {@link Wait#BRIEFLY}. After it, a small request checks whether the store answers at all. */
+    private static final long BRIEF_MILLIS = 1_500;
+
+    /** After this time, other records do not gather behind a call any longer. */
+    private static final long SLOW_MILLIS = 50;
+
+    private static final long ATTEMPT_MILLIS = 10_000;
+    private static final long FIRST_RETRY_MILLIS = 250;
+    private static final int MOST_DOUBLINGS = 4;
+    private static final long BEHIND_MILLIS = 3_000;
+
+    private final ChildStore store;
+    private final String node;
+    private final Time time;
+    private final Timer timer;
+    private final StoreCalls calls;
+    private final StoreProbe probe;
+    private final UnsavedRecords unsaved;
+    private final LostChanges losses;
+    private final Function<String, @Nullable ChildRecord> map;
+
+    /**
+     * Calls nothing yet.
+     *
+     * @param map reads the whole record of a name when an outline is to be saved; blocks
+     * @param node this node, for log and error messages
+     */
+    StoreWrites(StoreSync.Setup setup, Function<String, @Nullable ChildRecord> map, String node) {
+        this.store = setup.store();
+        this.map = map;
+        this.node = node;
+        this.time = setup.time();
+        this.timer = setup.timer();
+        this.calls = new StoreCalls(store, setup.threads(), timer);
+        this.losses = new LostChanges(node, time, setup.onWentBack());
+        this.unsaved = store instanceof BatchStore rows
+                ? new UnsavedRecords(time, rows.savesTogether(), rows.concurrentWrites())
+                : new UnsavedRecords(time, false, BatchStore.CONCURRENT_WRITES);
+        this.probe = new StoreProbe(node, calls, time, new StoreProbe.Listener() {
+            @Override
+            public void failed(Throwable failure) {
+                answer(unsaved.cancelAttempts(), WriteResult.UNKNOWN, failure);
+            }
+
+            @Override
+            public void checked() {
+                saveReady();
+            }
+        });
+    }
+
+    StoreReader reader() {
+        return new StoreReader(node, calls, probe::ask);
+    }
+
+    LostChanges losses() {
+        return losses;
+    }
+
+    boolean isFenced() {
+        return store instanceof FencedStore;
+    }
+
+    /** Saves a record now or, if the store does not answer, later. An older record never replaces a newer one. */
+    CompletableFuture<WriteResult> save(ChildRecord record, Wait wait) {
+        Waiter waiter = new Waiter(record.name(), record.incarnation(), wait, new CompletableFuture<>());
+        synchronized (unsaved) { // so that an outage which begins now finds the waiter
+            if (wait == Wait.NOT_AT_ALL || (wait == Wait.BRIEFLY && isUnavailable())) {
+                waiter.result().complete(WriteResult.UNKNOWN);
+            }
+            unsaved.add(record, waiter);
+        }
+        saveReady();
+        if (wait == Wait.BRIEFLY) {
+            timer.unlessDone(
+                    waiter.result(), BRIEF_MILLIS, () -> waiter.result().complete(WriteResult.UNKNOWN));
+        } else if (wait == Wait.FOR_ONE_ATTEMPT) {
+            limitAttempt(waiter);
+        }
+        return waiter.result();
+    }
+
+    private void limitAttempt(Waiter waiter) {
+        if (isUnavailable()) { // perhaps it answers again
+            probe.ask()
+                    .thenAcceptAsync(
+                            noAnswer -> {
+                                if (noAnswer != null) {
+                                    answer(List.of(waiter), WriteResult.UNKNOWN, noAnswer);
+                                }
+                            },
+                            Runnable::run);
+        }
+        timer.unlessDone(waiter.result(), ATTEMPT_MILLIS, () -> {
+            String refusal = unsaved.oldestRefusal();
+            answer(
+                    List.of(waiter),
+                    WriteResult.UNKNOWN,
+                    new TimeoutException("not saved in time" + (refusal == null ? "" : "; " + refusal)));
+        });
+    }
+
+    /** Deletes a tombstone. Does nothing if a record of this name waits to be saved, because that one is newer. */
+    void delete(String name) {
+        if (unsaved.addDeletion(name)) {
+            saveReady();
+        }
+    }
+
+    /** Gives up all records that are not saved yet. */
+    void dropAll() {
+        losses.forgetRows();
+        answer(unsaved.dropAll(), WriteResult.REFUSED, new IllegalStateException(BatchStore.NOT_LISTED));
+    }
+
+    private void saveReady() {
+        for (Attempt attempt = next(); attempt != null; attempt = next()) {
+            begin(attempt);
+        }
+    }
+
+    private @Nullable Attempt next() {
+        synchronized (unsaved) { // so that an outage which begins now finds the attempt
+            return isUnavailable() ? null : unsaved.begin();
+        }
+    }
+
+    private void begin(Attempt attempt) {
+        Timer.Task check = timer.after(BRIEF_MILLIS, () -> {
+            if (unsaved.isUnderWay(attempt)) {
+                probe.ask();
+            }
+        });
+        Timer.Task slow = unsaved.sharesCalls() ? timer.after(SLOW_MILLIS, () -> overtake(attempt)) : check;
+        calls.<List<WriteResult>>call(ATTEMPT_MILLIS, same -> write(attempt.records), (results, failure) -> {
+            check.cancel();
+            slow.cancel();
+            if (results == null) {
+                failed(attempt, Objects.requireNonNull(failure));
+            } else {
+                ended(attempt, results);
+            }
+            saveReady();
+        });
+    }
+
+    private void overtake(Attempt slow) {
+        unsaved.markSlow(slow);
+        saveReady();
+    }
+
+    /** Deletions and outlines come alone. Blocks. */
+    private List<WriteResult> write(List<Taken> records) {
+        Taken first = records.get(0);
+        if (first.record == null) {
+            return List.of(deleteRow(first.name));
+        }
+        if (!first.record.isOutline()) {
+            return saveRows(records.stream()
+                    .map(taken -> Objects.requireNonNull(taken.record))
+                    .toList());
+        }
+        ChildRecord whole = map.apply(first.name);
+        List<WriteResult> lostByMap = List.of(WriteResult.UNKNOWN);
+        if (whole == null || whole.unreadable()) {
+            return lostByMap;
+        }
+        List<WriteResult> results = saveRows(List.of(whole));
+        return UnsavedRecords.isNewer(first.record, whole) ? lostByMap : results;
+    }
+
+    private WriteResult deleteRow(String name) {
+        if (store instanceof BatchStore rows) {
+            return rows.delete(name);
+        }
+        store.forget(name);
+        return WriteResult.SAVED;
+    }
+
+    private List<WriteResult> saveRows(List<ChildRecord> records) {
+        if (!(store instanceof BatchStore rows)) {
+            store.save(describe(records.get(0)));
+            return List.of(WriteResult.SAVED); // such a store does not tell of a newer row
+        }
+        List<WriteResult> results =
+                rows.saveAll(records.stream().map(StoreWrites::describe).toList());
+        for (int i = 0; i < records.size(); i++) {
+            if (results.get(i) == WriteResult.SAVED) {
+                losses.saved(records.get(i));
+            }
+        }
+        return results;
+    }
+
+    private void ended(Attempt attempt, List<WriteResult> results) {
+        probe.heard();
+        List<Runnable> answers = new ArrayList<>();
+        synchronized (unsaved) {
+            if (!unsaved.end(attempt)) {
+                return; // cancelled before, so it is saved a second time, which is harmless
+            }
+            for (int i = 0; i < results.size(); i++) {
+                Taken taken = attempt.records.get(i);
+                WriteResult result = results.get(i);
+                answers.add(
+                        result == WriteResult.REFUSED
+                                ? retryLater(taken, result, new IllegalStateException(BatchStore.NOT_LISTED))
+                                : decided(taken, result));
+            }
+        }
+        answers.forEach(Runnable::run);
+    }
+
+    /** Returns what answers those who wait, to be run without the lock. */
+    private Runnable decided(Taken taken, WriteResult result) {
+        List<Waiter> waiters = unsaved.decided(taken);
+        long incarnation = taken.record == null ? 0 : taken.record.incarnation();
+        return () -> waiters.forEach(waiter -> waiter.result()
+                .complete(
+                        result == WriteResult.SAVED && incarnation > waiter.incarnation()
+                                ? WriteResult.SUPERSEDED
+                                : result));
+    }
+
+    private void failed(Attempt attempt, Throwable failure) {
+        if (attempt.records.size() > 1) {
+            unsaved.separate(attempt);
+            return;
+        }
+        probe.ask()
+                .thenAcceptAsync(
+                        noAnswer -> {
+                            Runnable answer = () -> {};
+                            synchronized (unsaved) {
+                                if (noAnswer == null
+                                        && unsaved.end(attempt)) { // after an outage, all records are saved again
+                                    answer = retryLater(attempt.records.get(0), WriteResult.UNKNOWN, failure);
+                                }
+                            }
+                            answer.run();
+                            saveReady();
+                        },
+                        Runnable::run);
+    }
+
+    /** The store answers, but has not taken this record. Returns what is left to do, to be run without the lock. */
+    private Runnable retryLater(Taken taken, WriteResult result, Throwable failure) {
+        String problem = failure(taken.name, failure).getMessage();
+        UnsavedRecords.Refusal refusal = unsaved.refused(taken, problem, failure instanceof StoreBusyException);
+        return () -> {
+            if (refusal.earlier() == 0) {
+                LOG.warn("{}; this is repeated until the record is saved", problem);
+            }
+            answer(refusal.waiters(), result, failure);
+            timer.after(FIRST_RETRY_MILLIS << Math.min(refusal.earlier(), MOST_DOUBLINGS), () -> {
+                unsaved.retry(taken);
+                saveReady();
+            });
+        };
+    }
+
+    private void answer(List<Waiter> waiters, WriteResult result, Throwable failure) {
+        for (Waiter waiter : waiters) {
+            if (waiter.waits() == Wait.FOR_ONE_ATTEMPT) {
+                waiter.result().completeExceptionally(failure(waiter.name(), failure));
+            } else {
+                waiter.result().complete(result);
+            }
+        }
+    }
+
+    RecordStoreException failure(String name, Throwable cause) {
+        return new RecordStoreException(
+                "the store of node " + node + " did not save the record of child '" + name + "': "
+                        + LogText.explain(cause),
+                cause);
+    }
+
+    boolean isUnavailable() {
+        return probe.isUnavailable();
+    }
+
+    /** Nodes that left during a recent outage may not have saved all records. */
+    boolean wasUnavailableRecently() {
+        return probe.wasUnavailableRecently();
+    }
+
+    /** Checks that the store answers, and still has what it has confirmed. Called every few seconds. */
+    void check() {
+        List<LostChanges.Confirmed> sample = losses.sample();
+        if (store instanceof BatchStore rows && !sample.isEmpty() && !isUnavailable()) {
+            List<String> names =
+                    sample.stream().map(LostChanges.Confirmed::name).toList();
+            calls.<Map<String, BatchStore.Version>>call(
+                    BRIEF_MILLIS, same -> rows.versions(names), (versions, failure) -> {
+                        if (versions == null) {
+                            probe.ask();
+                        } else {
+                            losses.check(sample, versions);
+                        }
+                    });
+        } else if (probe.isSilentFor(BRIEF_MILLIS)) {
+            probe.ask();
+        }
+    }
+
+    NodeReport.Store report() {
+        long now = time.millis();
+        StoreProbe.Outage outage = probe.outage();
+        long since = outage == null ? unsaved.oldestMillis(now) : outage.sinceMillis();
+        boolean behind = outage != null || now - since > BEHIND_MILLIS;
+        return losses.addTo(new NodeReport.Store(
+                unsaved.size(),
+                behind ? Instant.now().minusMillis(now - since) : null,
+                outage == null ? unsaved.oldestRefusal() : LogText.explain(outage.cause())));
+    }
+
+    private static StoredChild describe(ChildRecord record) {
+        return new StoredChild(
+                record.name(),
+                record.spec().type(),
+                record.phase().name(),
+                !record.live(),
+                record.incarnation(),
+                record.revision(),
+                RecordFormat.toBytes(record.requireWhole()));
+    }
+}

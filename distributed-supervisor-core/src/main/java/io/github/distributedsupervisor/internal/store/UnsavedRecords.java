@@ -1,0 +1,340 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that the store does not have yet, only the newest one of each name, and those who wait for them. Decides
+ * what is saved next, and what shares a call. Any thread; completes no future and calls no store.
+ */
+final class UnsavedRecords {
+
+    private static final int MOST_TOGETHER = 100;
+    /** A larger record is saved alone, so that a batch stays short. */
+    private static final int SMALL_BYTES = 64 * 1024;
+
+    private static final int BATCH_BYTES = 768 * 1024;
+
+    private static final int ENOUGH_REFUSALS = 3;
+
+    private final Time time;
+    private final boolean together;
+    private final int atOnce;
+    /** By name, oldest first. */
+    private final Map<String, Unsaved> unsaved = new LinkedHashMap<>();
+
+    private final Deque<Unsaved> ready = new ArrayDeque<>();
+    /**
+     * The ready records that get only a quarter of the calls. Saving an outline makes several copies of a large state, and
+     * a record that was refused may wait for a lock again.
+     */
+    private final Set<Unsaved> postponed = new LinkedHashSet<>();
+
+    private final Set<Attempt> attempts = new LinkedHashSet<>();
+
+    /** The newest record of a name that is not saved yet, and the callers that wait for it. */
+    private final class Unsaved {
+        final String name;
+        long sinceMillis = time.millis();
+        /** Null when the name must be deleted from the store. */
+        @Nullable
+        ChildRecord record;
+
+        List<Waiter> waiters = new ArrayList<>();
+        int refusals;
+        /** Why the store has refused the last attempt; null when it has not. */
+        @Nullable
+        String problem;
+
+        boolean waitsForRetry;
+        /** Whether a call with it has failed, so that it must not take others with it. */
+        boolean alone;
+
+        Unsaved(String name, @Nullable ChildRecord record) {
+            this.name = name;
+            this.record = record;
+        }
+    }
+
+    /** One call of the store, for one record or for several whole and small ones. */
+    static final class Attempt {
+        final List<Taken> records = new ArrayList<>(1);
+        private boolean slow;
+        private boolean postponed;
+    }
+
+    /** A record that is being saved. */
+    static final class Taken {
+        final String name;
+        /** Null when the name must be deleted from the store. */
+        final @Nullable ChildRecord record;
+
+        private final Unsaved unsaved;
+        private final List<Waiter> waiters;
+
+        private Taken(Unsaved unsaved) {
+            this.name = unsaved.name;
+            this.unsaved = unsaved;
+            this.record = unsaved.record;
+            this.waiters = unsaved.waiters;
+            unsaved.waiters = new ArrayList<>();
+        }
+
+        /** Whether no other record of this name has arrived since. */
+        @SuppressWarnings("ReferenceEquality")
+        private boolean isNewest() {
+            return unsaved.record == record;
+        }
+    }
+
+    record Waiter(String name, long incarnation, Wait waits, CompletableFuture<WriteResult> result) {}
+
+    /** @param earlier how often the store has refused this name before */
+    record Refusal(int earlier, List<Waiter> waiters) {}
+
+    /** @param together whether the store can save several records in one call */
+    UnsavedRecords(Time time, boolean together, int atOnce) {
+        this.time = time;
+        this.atOnce = atOnce;
+        this.together = together;
+    }
+
+    /** An older record never replaces a newer one. */
+    synchronized void add(ChildRecord record, Waiter waiter) {
+        Unsaved entry = unsaved.get(record.name());
+        if (entry == null) {
+            entry = new Unsaved(record.name(), record);
+            unsaved.put(record.name(), entry);
+            ready.add(entry);
+        } else if (replaces(record, entry.record)) {
+            entry.record = record;
+        }
+        if (entry.waitsForRetry || (!isPostponed(entry) && postponed.remove(entry))) {
+            entry.waitsForRetry = false;
+            ready.add(entry);
+        }
+        entry.waiters.add(waiter);
+        entry.waiters.removeIf(each -> each.result().isDone());
+    }
+
+    private static boolean replaces(ChildRecord record, @Nullable ChildRecord waiting) {
+        if (waiting == null || isNewer(record, waiting)) {
+            return true;
+        }
+        // the same change joins the save that is under way
+        return !record.isOutline()
+                && !isNewer(waiting, record)
+                && (waiting.isOutline() || !ChildRecord.same(record, waiting));
+    }
+
+    static boolean isNewer(@Nullable ChildRecord one, ChildRecord other) {
+        return one != null && BatchStore.Version.of(one).isAfter(BatchStore.Version.of(other));
+    }
+
+    /** Adds the deletion of a name. Returns false if a record of it waits, because that one is newer. */
+    synchronized boolean addDeletion(String name) {
+        if (unsaved.containsKey(name)) {
+            return false;
+        }
+        Unsaved entry = new Unsaved(name, null);
+        unsaved.put(name, entry);
+        ready.add(entry);
+        return true;
+    }
+
+    /** Gives up all records, and returns those who waited. */
+    synchronized List<Waiter> dropAll() {
+        List<Waiter> waiters = cancelAttempts();
+        for (Unsaved entry : unsaved.values()) {
+            entry.waitsForRetry = false;
+            waiters.addAll(entry.waiters);
+        }
+        unsaved.clear();
+        ready.clear();
+        postponed.clear();
+        return waiters;
+    }
+
+    /** Makes the records that are being saved ready again. Returns all who wait no longer after a failure. */
+    synchronized List<Waiter> cancelAttempts() {
+        for (Attempt attempt : attempts) {
+            for (Taken taken : attempt.records) {
+                taken.unsaved.waiters.addAll(taken.waiters);
+                ready.add(taken.unsaved);
+            }
+        }
+        attempts.clear();
+        List<Waiter> waiters = new ArrayList<>();
+        unsaved.values().forEach(entry -> waiters.addAll(takeImpatient(entry.waiters)));
+        return waiters;
+    }
+
+    private static List<Waiter> takeImpatient(List<Waiter> waiters) {
+        List<Waiter> taken = new ArrayList<>();
+        waiters.removeIf(waiter -> waiter.waits() != Wait.UNTIL_DECIDED && taken.add(waiter));
+        return taken;
+    }
+
+    /** The next call; null when nothing is ready, or enough calls are under way. */
+    synchronized @Nullable Attempt begin() {
+        Unsaved next = attempts.size() >= atOnce || gathers() ? null : takeNext();
+        if (next == null) {
+            return null;
+        }
+        Attempt attempt = new Attempt();
+        attempt.records.add(new Taken(next));
+        attempt.postponed = isPostponed(next);
+        int bytes = 0;
+        while (mayShare(next)
+                && mayShare(ready.peek())
+                && attempt.records.size() < MOST_TOGETHER
+                && bytes < BATCH_BYTES) {
+            Taken taken = new Taken(ready.remove());
+            bytes += Objects.requireNonNull(taken.record).bytes();
+            attempt.records.add(taken);
+        }
+        attempts.add(attempt);
+        return attempt;
+    }
+
+    /** Small records wait for the end of a call that is not slow, because a commit costs more than many rows. */
+    private boolean gathers() {
+        return mayShare(ready.peek())
+                && ready.size() < MOST_TOGETHER
+                && attempts.stream().anyMatch(each -> !each.slow);
+    }
+
+    /** Lets no record gather behind this call any longer. Its row may be locked. */
+    synchronized void markSlow(Attempt attempt) {
+        attempt.slow = true;
+    }
+
+    boolean sharesCalls() {
+        return together;
+    }
+
+    private boolean mayShare(@Nullable Unsaved entry) {
+        ChildRecord record = !together || entry == null || entry.alone ? null : entry.record;
+        return record != null && !record.isOutline() && !record.unreadable() && record.bytes() <= SMALL_BYTES;
+    }
+
+    private @Nullable Unsaved takeNext() {
+        while (!ready.isEmpty() && isPostponed(ready.element())) {
+            postponed.add(ready.remove());
+        }
+        long underWay = attempts.stream().filter(each -> each.postponed).count();
+        if (postponed.isEmpty() || 4 * underWay >= atOnce || (atOnce == 1 && !ready.isEmpty())) {
+            return ready.poll();
+        }
+        Unsaved oldest = postponed.iterator().next();
+        postponed.remove(oldest);
+        return oldest;
+    }
+
+    private static boolean isPostponed(Unsaved entry) {
+        return entry.refusals > 0 || (entry.record != null && entry.record.isOutline());
+    }
+
+    synchronized boolean isUnderWay(Attempt attempt) {
+        return attempts.contains(attempt);
+    }
+
+    /** Returns false when the attempt was cancelled. Otherwise each of its records must be decided or refused now. */
+    synchronized boolean end(Attempt attempt) {
+        return attempts.remove(attempt);
+    }
+
+    /** Notes that a record needs no further attempt, and returns those who waited for it. */
+    synchronized List<Waiter> decided(Taken taken) {
+        Unsaved entry = taken.unsaved;
+        entry.refusals = 0;
+        entry.problem = null;
+        entry.alone = false;
+        unsaved.remove(entry.name);
+        if (taken.isNewest()) {
+            taken.waiters.addAll(entry.waiters);
+        } else {
+            entry.sinceMillis = time.millis();
+            unsaved.put(entry.name, entry); // at the end, because it is the newest now
+            ready.add(entry);
+        }
+        return taken.waiters;
+    }
+
+    /** Ends a shared attempt that has failed. Its records are the next to be saved, each alone. */
+    synchronized void separate(Attempt attempt) {
+        if (attempts.remove(attempt)) {
+            for (Taken taken : attempt.records) {
+                taken.unsaved.alone = true;
+                taken.unsaved.waiters.addAll(taken.waiters);
+                ready.addFirst(taken.unsaved);
+            }
+        }
+    }
+
+    /**
+     * Notes that the store has not taken a record.
+     *
+     * @param passes whether the cause soon ends by itself, so that everybody goes on waiting
+     */
+    synchronized Refusal refused(Taken taken, @Nullable String problem, boolean passes) {
+        Unsaved entry = taken.unsaved;
+        if (taken.isNewest()) {
+            taken.waiters.addAll(entry.waiters);
+            entry.waiters.clear();
+        }
+        Refusal refusal = new Refusal(entry.refusals++, passes ? List.of() : takeImpatient(taken.waiters));
+        entry.waiters.addAll(taken.waiters);
+        entry.problem = problem;
+        entry.alone = true;
+        if (!taken.isNewest()) {
+            ready.add(entry);
+        } else if (!passes && refusal.earlier() >= ENOUGH_REFUSALS && canBeDropped(entry.record)) {
+            unsaved.remove(entry.name); // the store has no record of a child that never started
+        } else {
+            entry.waitsForRetry = true;
+        }
+        return refusal;
+    }
+
+    private static boolean canBeDropped(@Nullable ChildRecord record) {
+        return record == null || record.failedToStart();
+    }
+
+    /** Makes a refused record ready again, unless a newer one has done that. */
+    synchronized void retry(Taken refused) {
+        if (refused.unsaved.waitsForRetry) {
+            refused.unsaved.waitsForRetry = false;
+            ready.add(refused.unsaved);
+        }
+    }
+
+    synchronized int size() {
+        return unsaved.size();
+    }
+
+    /** Since when the oldest record has waited; the given time when there is none. */
+    synchronized long oldestMillis(long otherwise) {
+        return unsaved.isEmpty() ? otherwise : unsaved.values().iterator().next().sinceMillis;
+    }
+
+    synchronized @Nullable String oldestRefusal() {
+        for (Unsaved entry : unsaved.values()) {
+            if (entry.problem != null) {
+                return entry.problem;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,87 @@
+package io.github.distributedsupervisor.boot.internal.discovery;
+
+import io.github.distributedsupervisor.boot.internal.store.MemberTable.Row;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Knows which members use the same database as this one. A copy of a database has the addresses of the original, but nobody
+ * renews them there. So a row counts only after it was seen to change. That needs no identity of the server, and holds for
+ * a promoted replica too. Not thread-safe.
+ */
+final class LiveMembers {
+
+    /** Each member renews its row within this time. Those of earlier releases do it every five seconds. */
+    static final Duration RENEWED_WITHIN = Duration.ofSeconds(7);
+
+    private static final Duration EXPIRES_AFTER = Duration.ofSeconds(20);
+
+    private enum Status {
+        UNPROVEN,
+        LIVE,
+        NOT_RENEWED
+    }
+
+    private record Seen(Row row, Status status) {}
+
+    /** By process, youngest first. */
+    private Map<String, Seen> seen = Map.of();
+
+    private boolean hasRead;
+
+    /** Called when the table was replaced. The rows of two dumps differ without anybody renewing them. */
+    void forget() {
+        seen = Map.of();
+    }
+
+    /** Notes the current rows. Returns the addresses that have just turned out not to be renewed. */
+    List<String> see(List<Row> rows) {
+        Map<String, Seen> now = new LinkedHashMap<>();
+        List<String> notRenewed = new ArrayList<>();
+        for (Row row : rows) {
+            Seen before = seen.get(row.process());
+            Status status = before == null
+                    ? Status.UNPROVEN
+                    : row.seenAt().isAfter(before.row().seenAt()) ? Status.LIVE : before.status();
+            if (status == Status.UNPROVEN && !isYounger(row, RENEWED_WITHIN)) {
+                status = Status.NOT_RENEWED;
+                if (hasRead) {
+                    notRenewed.add(row.address());
+                }
+            }
+            now.put(row.process(), new Seen(row, status));
+        }
+        seen = now;
+        hasRead = true;
+        return notRenewed;
+    }
+
+    boolean anyUnproven() {
+        return seen.values().stream().anyMatch(each -> each.status() == Status.UNPROVEN);
+    }
+
+    /** The addresses to join, youngest first. */
+    List<String> joinable() {
+        return live(EXPIRES_AFTER);
+    }
+
+    /** The addresses whose members are on time. */
+    List<String> running() {
+        return live(RENEWED_WITHIN);
+    }
+
+    private List<String> live(Duration age) {
+        return seen.values().stream()
+                .filter(each -> each.status() == Status.LIVE && isYounger(each.row(), age))
+                .map(each -> each.row().address())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isYounger(Row row, Duration age) {
+        return row.age().compareTo(age) < 0;
+    }
+}

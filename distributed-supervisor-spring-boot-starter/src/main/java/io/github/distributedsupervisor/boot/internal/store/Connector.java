@@ -1,0 +1,121 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Opens connections like the application's data source does, or borrows them from it where that is not possible. */
+final class Connector {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(Connector.class);
+
+    private final DataSource given;
+    private final boolean onlyForStore;
+    private final @Nullable Dialect dialect;
+    private @Nullable Login login;
+    private @Nullable Link first;
+
+    /** Tries a login, and warns if the connections of the application must be used. */
+    Connector(DataSource given, boolean onlyForStore, @Nullable Dialect dialect) {
+        this.given = given;
+        this.onlyForStore = onlyForStore;
+        this.dialect = dialect;
+        String why = tryLogin();
+        if (why == null) {
+            return;
+        }
+        login = null;
+        takeFirst().ifPresent(Link::close);
+        if (!onlyForStore) {
+            LOGGER.warn(
+                    "The store of the supervisor shares the connections of the application, because {}. While"
+                            + " transactions hold all of them, no child can start and nothing is saved. Give the store"
+                            + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
+                    why,
+                    StoreDatabase.DATA_SOURCE_BEAN);
+        }
+    }
+
+    /** Returns why direct logins cannot be used, or null. */
+    private @Nullable String tryLogin() {
+        try {
+            login = Login.like(given);
+            if (login == null) {
+                return "its DataSource is not a single HikariCP pool";
+            }
+            DataSource inner = login.source();
+            List<@Nullable String> usual;
+            try (Connection connection = given.getConnection()) {
+                usual = placeOf(connection);
+            }
+            boolean same =
+                    FirstConnection.to(inner).equals(FirstConnection.to(given)) && usual.equals(placeOfLogin(inner));
+            return same ? null : "its DataSource changes the database, user or schema of the connections of its pool";
+        } catch (SQLException | RuntimeException e) {
+            return "a direct connection has failed: " + NestedExceptionUtils.getMostSpecificCause(e);
+        }
+    }
+
+    private List<@Nullable String> placeOfLogin(DataSource inner) throws SQLException {
+        try {
+            first = open();
+            return placeOf(first.connection);
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.SERVER_FULL) {
+                throw e;
+            }
+            LOGGER.warn(
+                    "The database accepts no further connection, so the supervisor uses those of the application until it does: {}. {}",
+                    e.getMessage(),
+                    FirstConnection.WHEN_FULL);
+            try (Connection pooled = inner.getConnection()) {
+                return placeOf(pooled);
+            }
+        }
+    }
+
+    /** What decides which table a name means. A provider of credentials may issue another user for each login. */
+    private List<@Nullable String> placeOf(Connection connection) throws SQLException {
+        boolean anyUser = login != null && login.hasProvider();
+        return Arrays.asList(
+                anyUser ? null : connection.getMetaData().getUserName(),
+                connection.getCatalog(),
+                connection.getSchema());
+    }
+
+    /** The connection of the first login, so that the start needs no second one. */
+    Optional<Link> takeFirst() {
+        Optional<Link> taken = Optional.ofNullable(first);
+        first = null;
+        return taken;
+    }
+
+    boolean logsIn() {
+        return login != null;
+    }
+
+    /** Whether each statement about children borrows its connection. */
+    boolean lendsForChildren() {
+        return login == null || onlyForStore;
+    }
+
+    /** After this time a connection is replaced, because credentials expire and addresses change. */
+    long lifetimeMillis() {
+        return login == null ? Long.MAX_VALUE : login.lifetimeMillis();
+    }
+
+    Link open() throws SQLException {
+        return login == null ? borrow() : new Link(login.connect(), false, dialect);
+    }
+
+    Link borrow() throws SQLException {
+        return new Link(given.getConnection(), true, dialect);
+    }
+}

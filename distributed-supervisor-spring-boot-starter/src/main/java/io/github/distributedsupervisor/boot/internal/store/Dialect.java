@@ -1,0 +1,49 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** The databases that can decide which nodes run children. */
+public enum Dialect {
+    POSTGRESQL("CURRENT_TIMESTAMP"),
+    /** Also MariaDB. Its column has no time zone, and the sessions of two nodes may have different ones. */
+    MYSQL("UTC_TIMESTAMP(3)"),
+    H2("CURRENT_TIMESTAMP");
+
+    /** The folder of the scripts on the class path. */
+    public static final String SCRIPTS = "io/github/distributedsupervisor/boot/store/";
+
+    private final String now;
+
+    Dialect(String now) {
+        this.now = now;
+    }
+
+    /** Finds the dialect for the name that a driver reports. */
+    public static Optional<Dialect> ofProduct(String product) {
+        return switch (product) {
+            case "PostgreSQL" -> Optional.of(POSTGRESQL);
+            case "MariaDB", "MySQL" -> Optional.of(MYSQL);
+            case "H2" -> Optional.of(H2);
+            default -> Optional.empty();
+        };
+    }
+
+    /** The script on the class path that creates the tables of the mode. */
+    public String script() {
+        return SCRIPTS + "cluster-" + name().toLowerCase(Locale.ROOT) + ".sql";
+    }
+
+    /** The expression for the clock of the database. */
+    String now() {
+        return now;
+    }
+
+    /**
+     * Ends an INSERT. On PostgreSQL, the statement then fails while a dump is loaded, which creates the key last. A row of
+     * this node beside that of the dump would make the restore fail.
+     */
+    String unlessPresent(String key) {
+        return this == POSTGRESQL ? " ON CONFLICT (" + key + ") DO NOTHING" : "";
+    }
+}

@@ -1,0 +1,30 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.util.List;
+
+/**
+ * A condition without which a statement changes no row.
+ *
+ * @param from a FROM clause that selects one row while the condition holds; empty when it always does
+ * @param values its parameters
+ */
+record Fence(String from, List<Object> values) {
+
+    static final Fence NONE = new Fence("", List.of());
+
+    /** The list of active nodes has this one. Not with LIKE, because an address may contain a percent sign. */
+    static Fence listing(Tables tables, Owner owner, String node) {
+        return new Fence(
+                " FROM " + tables.group() + " g WHERE g.cluster_name = ? AND g.supervisor_name = ?"
+                        + " AND POSITION(? IN CONCAT(' ', g.nodes, ' ')) > 0",
+                List.of(owner.key(), " " + node + " "));
+    }
+
+    String condition() {
+        return from.isEmpty() ? "1 = 1" : "EXISTS (SELECT 1" + from + ")";
+    }
+
+    boolean holds(Statements.Runner runner) {
+        return from.isEmpty() || runner.exists("SELECT 1" + from, values);
+    }
+}

@@ -1,0 +1,68 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store of one supervisor in the database mode.
+ *
+ * @param reads the store of the other mode, which loads the children
+ * @param statements runs the statements about the list
+ * @param tables the names of the tables
+ * @param owner the key of the rows
+ * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
+ * @param toleranceMillis the outage tolerance
+ * @param lockDirectory the folder for lock files
+ */
+public record JdbcClusterDatabase(
+        JdbcChildStore reads,
+        Statements statements,
+        Tables tables,
+        Owner owner,
+        Duration lease,
+        long toleranceMillis,
+        @Nullable Path lockDirectory)
+        implements ClusterDatabase {
+
+    private static final int MOST_SECONDS = 10;
+    private static final String ONLY_FENCED = "in the database mode, only a listed node may change the store";
+
+    @Override
+    public GroupStore openGroup() {
+        int seconds = (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
+        return new JdbcGroupStore(statements, seconds, tables, owner);
+    }
+
+    @Override
+    public FencedStore fencedFor(String node) {
+        return reads.fencedFor(node);
+    }
+
+    @Override
+    public Set<String> names() {
+        return reads.names();
+    }
+
+    @Override
+    public Map<String, byte[]> load(Collection<String> names) {
+        return reads.load(names);
+    }
+
+    @Override
+    public void save(StoredChild child) {
+        throw new UnsupportedOperationException(ONLY_FENCED);
+    }
+
+    @Override
+    public void forget(String name) {
+        throw new UnsupportedOperationException(ONLY_FENCED);
+    }
+}

@@ -1,0 +1,91 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TimeZone;
+import java.util.UUID;
+
+/**
+ * The rows of {@code supervisor_member}, as one member sees them. Ages are measured by the clock of the database. For one
+ * thread at a time.
+ */
+public final class MemberTable {
+
+    private static final int SECONDS = 3;
+    private static final String OF_CLUSTER = " WHERE cluster_name = ?";
+    private static final String OWN = OF_CLUSTER + " AND process_id = ?";
+
+    private final Statements.Runner runner;
+    private final Dialect dialect;
+    private final String table;
+    private final String now;
+    private final String cluster;
+    private final String hazelcastName;
+    private final String process = UUID.randomUUID().toString();
+
+    /** Does not connect yet. */
+    public MemberTable(Statements statements, Tables tables, String cluster, String hazelcastName) {
+        this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
+        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.table = tables.member();
+        this.now = dialect.now();
+        this.cluster = cluster;
+        this.hazelcastName = hazelcastName;
+    }
+
+    /** Renews the row of this member. Returns false if it had to be inserted. */
+    public boolean announce(String address) {
+        if (runner.touch("UPDATE " + table + " SET seen_at = " + now + OWN, cluster, process)) {
+            return true;
+        }
+        String sql = "INSERT INTO " + table + " (cluster_name, process_id, hazelcast_name, address, seen_at)"
+                + " VALUES (?, ?, ?, ?, " + now + ")" + dialect.unlessPresent("cluster_name, process_id");
+        runner.write(sql, cluster, process, hazelcastName, address);
+        return false;
+    }
+
+    /**
+     * Deletes rows that are older than a day, and those of earlier processes at this address. Hazelcast would stop
+     * searching at an address where it has met another cluster name.
+     */
+    public void removeOutdated(String address) {
+        String sql = "DELETE FROM " + table + OF_CLUSTER + " AND process_id <> ? AND (address = ? OR seen_at < " + now
+                + " - INTERVAL '1' DAY)";
+        runner.touch(sql, cluster, process, address);
+    }
+
+    /** The row of a member, and its age by the clock of the database. */
+    public record Row(String process, String address, Instant seenAt, Duration age) {}
+
+    /** The rows of the other members that this one could join, youngest first. None when its own row is gone, because
+     * the table was replaced then. */
+    public List<Row> others() {
+        String sql = "SELECT process_id, address, seen_at, " + now + " FROM " + table + OF_CLUSTER
+                + " AND hazelcast_name = ? ORDER BY seen_at DESC";
+        List<Row> rows = new ArrayList<>(runner.query(sql, (row, number) -> rowOf(row), cluster, hazelcastName));
+        return rows.removeIf(row -> row.process().equals(process)) ? rows : List.of();
+    }
+
+    private static Row rowOf(ResultSet row) throws SQLException {
+        Calendar utc = Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT);
+        Instant seenAt = row.getTimestamp(3, utc).toInstant();
+        return new Row(
+                row.getString(1),
+                row.getString(2),
+                seenAt,
+                Duration.between(seenAt, row.getTimestamp(4, utc).toInstant()));
+    }
+
+    /** Deletes the row of this member. */
+    public void withdraw() {
+        runner.touch("DELETE FROM " + table + OWN, cluster, process);
+    }
+}

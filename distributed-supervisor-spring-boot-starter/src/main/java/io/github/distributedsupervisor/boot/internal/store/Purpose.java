@@ -1,0 +1,31 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+/** What a connection is needed for, the most urgent first. Each purpose leaves one connection to each more urgent one. */
+enum Purpose {
+    /** Asks whether the server still runs statements that this node has given up. */
+    CHECK(0, 1),
+    /** The list of active nodes, and their addresses. Its statements are never repeated. */
+    MEMBERSHIP(1, 1),
+    READ(2, 9),
+    WRITE(3, 9);
+
+    /** How many purposes are more urgent. */
+    final int rank;
+
+    /** How long a statement may take, and how long it may wait for its connection. */
+    final int seconds;
+
+    Purpose(int rank, int seconds) {
+        this.rank = rank;
+        this.seconds = seconds;
+    }
+
+    /** How many connections this purpose and the less urgent ones may use together. */
+    int shareOf(int limit) {
+        return Math.max(1, limit - rank);
+    }
+
+    boolean isForChildren() {
+        return this == READ || this == WRITE;
+    }
+}

@@ -1,0 +1,66 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.net.SocketTimeoutException;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springframework.core.NestedExceptionUtils;
+
+/** What a failed statement or login means for its connection. */
+enum SqlFailure {
+    /** A row with this key exists. */
+    DUPLICATE_KEY,
+    /** The server has given up the statement, because it waited too long. */
+    BUSY,
+    /** The statement or its values are at fault. */
+    REFUSED,
+    /** The server accepts no further connection. */
+    SERVER_FULL,
+    /** The server answers, but may be a replica since a failover. */
+    READ_ONLY,
+    /** No answer came in time. The statement may still wait on the server. */
+    SILENT,
+    /** The connection is closed, or the cause is not known. */
+    BROKEN;
+
+    /** Warnings, invalid values, violated constraints, deadlocks, missing tables or rights, and errors of triggers. */
+    private static final Pattern OF_STATEMENT = Pattern.compile("(01|22|23|40|42|45|P0)...");
+
+    /** Many databases have no SQL state for these. */
+    private static final Pattern SAYS_READ_ONLY = Pattern.compile("(?i)read.only");
+
+    private static final Pattern SAYS_FULL =
+            Pattern.compile("(?i)too many (connections|clients)|max_user_connections|max_client_conn");
+
+    /** Of Oracle, SAP HANA, MySQL and SQL Server. */
+    private static final Set<Integer> DUPLICATE_CODES = Set.of(1, 301, 1062, 2601, 2627);
+
+    private static final int MYSQL_LOCK_TIMEOUT = 1205;
+
+    static SqlFailure of(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        String text = failure.getMessage() + " " + cause.getMessage();
+        if (state.equals("23505") || (state.equals("23000") && DUPLICATE_CODES.contains(failure.getErrorCode()))) {
+            return DUPLICATE_KEY;
+        }
+        if (Set.of("55P03", "57014", "HYT00").contains(state) || failure.getErrorCode() == MYSQL_LOCK_TIMEOUT) {
+            return BUSY;
+        }
+        if (state.equals("53300") || SAYS_FULL.matcher(text).find()) {
+            return SERVER_FULL;
+        }
+        if (state.equals("25006") || SAYS_READ_ONLY.matcher(text).find()) {
+            return READ_ONLY;
+        }
+        if (OF_STATEMENT.matcher(state).matches()) {
+            return REFUSED;
+        }
+        return cause instanceof SocketTimeoutException ? SILENT : BROKEN;
+    }
+
+    /** Whether the server has answered, so that the statement has certainly ended. */
+    boolean isAnswer() {
+        return this != SILENT && this != BROKEN;
+    }
+}

@@ -1,0 +1,302 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.boot.internal.store.StoreConnections.Place;
+import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.RowMapper;
+
+/**
+ * Runs each statement of the store and of the database mode, with its time limits and its durability. Any thread.
+ *
+ * <ul>
+ *   <li>A statement and its commit are sent together, so a paused process holds no lock.
+ *   <li>The server ends a wait for a lock. No statement is cancelled, because PostgreSQL would then report a commit as
+ *       successful that its synchronous replica does not have.
+ *   <li>On PostgreSQL, all settings end with the transaction, because a pooler gives the session to the application next.
+ * </ul>
+ */
+public final class Statements {
+
+    static final int LOCK_SECONDS = 1;
+
+    /** Lets the database report its own time limit first. */
+    private static final int MARGIN_MILLIS = 500;
+
+    private static final long CHECK_MILLIS = 250;
+
+    /** A server that is read-only must not be flooded with logins. */
+    private static final long REPLACE_MILLIS = 100;
+
+    /**
+     * With a higher isolation level, the heartbeats of two nodes would fail each other. This and all writes return only
+     * booleans, because the driver waits for the server before it sends a statement that returns text.
+     */
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT concat("
+            + "set_config('lock_timeout', '" + (LOCK_SECONDS * 1_000 - 100) + "', true),"
+            + " set_config('statement_timeout', '#s', true),"
+            + " set_config('idle_in_transaction_session_timeout', '10s', true),"
+            + " set_config('client_min_messages', 'warning', true),"
+            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
+            + " THEN set_config('synchronous_commit', 'on', true) END) IS NULL; ";
+
+    private final StoreConnections connections;
+    private final @Nullable Dialect dialect;
+    private final @Nullable String flush;
+
+    /** Begins the comment by which this node, and an administrator, find its statements on the server. */
+    private final String mark =
+            "/* distributed-supervisor " + UUID.randomUUID().toString().substring(0, 8) + " ";
+
+    private final AtomicLong checkedNanos = new AtomicLong(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
+    private final AtomicLong replacedNanos = new AtomicLong(checkedNanos.get());
+
+    /** A parameter that is an array of this SQL type. */
+    record ArrayOf(String type, Object elements) {}
+
+    private interface Result<T> {
+        T of(PreparedStatement executed) throws SQLException;
+    }
+
+    Statements(StoreConnections connections, @Nullable Dialect dialect, @Nullable String flush) {
+        this.connections = connections;
+        this.dialect = dialect;
+        this.flush = flush;
+    }
+
+    /** Null for a database that gets only portable SQL. */
+    @Nullable
+    Dialect dialect() {
+        return dialect;
+    }
+
+    int concurrentWrites() {
+        return Math.min(BatchStore.CONCURRENT_WRITES, Purpose.WRITE.shareOf(connections.limit()));
+    }
+
+    Runner of(Purpose purpose) {
+        return of(purpose, purpose.seconds);
+    }
+
+    Runner of(Purpose purpose, int seconds) {
+        return new Runner(purpose, seconds);
+    }
+
+    /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
+    final class Runner {
+        private final Purpose purpose;
+        private final int seconds;
+
+        private Runner(Purpose purpose, int seconds) {
+            this.purpose = purpose;
+            this.seconds = seconds;
+        }
+
+        <T> List<T> query(String sql, RowMapper<T> mapper, Object... values) {
+            return run(sql, values, executed -> {
+                List<T> found = new ArrayList<>();
+                try (ResultSet rows = executed.getResultSet()) {
+                    while (rows.next()) {
+                        found.add(mapper.mapRow(rows, found.size()));
+                    }
+                }
+                return found;
+            });
+        }
+
+        boolean exists(String sql, Object... values) {
+            return !query(sql, (row, number) -> true, values).isEmpty();
+        }
+
+        /** Returns whether a row was changed, when that is on the disk. A duplicate key changes none. */
+        boolean write(String sql, Object... values) {
+            try {
+                return run(sql, values, executed -> {
+                    if (flush != null && executed.getUpdateCount() > 0) {
+                        try (Statement statement = executed.getConnection().createStatement()) {
+                            statement.execute(flush);
+                        }
+                    }
+                    return executed.getUpdateCount() > 0;
+                });
+            } catch (DuplicateKeyException e) {
+                return false;
+            }
+        }
+
+        /** Like {@link #write}, for a sign of life, which H2 need not force to the disk. */
+        boolean touch(String sql, Object... values) {
+            return run(sql, values, executed -> executed.getUpdateCount() > 0);
+        }
+
+        private <T> T run(String sql, Object[] values, Result<T> result) {
+            for (boolean mayRepeat = purpose.isForChildren(); ; mayRepeat = false) {
+                Place place = take();
+                boolean replaced = false;
+                try {
+                    return execute(place, sql, values, result);
+                } catch (SQLException e) {
+                    SqlFailure failure = SqlFailure.of(e);
+                    replaced = replaceAfter(failure, place);
+                    if (!mayRepeat || !replaced || failure == SqlFailure.SILENT) {
+                        throw translate(e);
+                    }
+                } finally {
+                    if (!replaced) {
+                        connections.giveBack(place);
+                    }
+                }
+            }
+        }
+
+        private Place take() {
+            if (purpose != Purpose.CHECK) {
+                freeEndedPlaces(seconds);
+            }
+            try {
+                return connections.take(purpose, seconds);
+            } catch (SQLException e) {
+                throw translate(e);
+            }
+        }
+
+        private <T> T execute(Place place, String sql, Object[] values, Result<T> result) throws SQLException {
+            Link link = place.link();
+            link.limitAnswers(seconds * 1_000 + MARGIN_MILLIS);
+            String comment = canListStatements() ? commentOf(place) : "";
+            boolean postgres = dialect == Dialect.POSTGRESQL;
+            String text = postgres
+                    ? BEGIN.replace("#", Integer.toString(seconds)) + comment + sql + "; " + comment + "COMMIT"
+                    : comment + sql;
+            try (PreparedStatement statement = link.connection.prepareStatement(text)) {
+                bind(statement, 1, Arrays.asList(values));
+                statement.execute();
+                if (postgres) {
+                    requireReplicated(statement.getWarnings());
+                    statement.getMoreResults(); // skips the two results of BEGIN
+                    statement.getMoreResults();
+                }
+                return result.of(statement);
+            }
+        }
+    }
+
+    /** Returns the index of the next parameter. */
+    private static int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
+        int index = first;
+        for (Object value : values) {
+            if (value instanceof List<?> several) {
+                index = bind(statement, index, several);
+            } else if (value instanceof ArrayOf array) {
+                statement.setArray(
+                        index++, statement.getConnection().createArrayOf(array.type(), (Object[]) array.elements()));
+            } else if (value instanceof byte[] bytes) {
+                statement.setBytes(index++, bytes);
+            } else {
+                statement.setObject(index++, value);
+            }
+        }
+        return index;
+    }
+
+    /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
+    private static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
+        String origin = "serverErrorMessage.routine";
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(warning);
+            if (!details.isReadableProperty(origin)
+                    || String.valueOf(details.getPropertyValue(origin)).startsWith("SyncRep")) {
+                throw new SQLException("the database has not confirmed the commit: " + warning.getMessage(), "01000");
+            }
+        }
+    }
+
+    /** Returns whether the connection was given up. */
+    private boolean replaceAfter(SqlFailure failure, Place place) {
+        Link link = place.link();
+        boolean useless = !rollBack(link) || (failure == SqlFailure.READ_ONLY && isDue(replacedNanos, REPLACE_MILLIS));
+        if (!useless && failure.isAnswer()) {
+            return false;
+        }
+        if (useless && link.borrowed) {
+            link.abort(); // its pool would keep one that still answers
+        }
+        connections.discard(place, !failure.isAnswer() && place.purpose != Purpose.CHECK && canListStatements());
+        return true;
+    }
+
+    private boolean rollBack(Link link) {
+        try {
+            if (dialect == Dialect.POSTGRESQL) {
+                link.execute("ROLLBACK");
+            }
+            return true;
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    private boolean canListStatements() {
+        return dialect == Dialect.POSTGRESQL || dialect == Dialect.MYSQL;
+    }
+
+    private String commentOf(Place place) {
+        return mark + place.number + " */ ";
+    }
+
+    private void freeEndedPlaces(int seconds) {
+        List<Place> abandoned = connections.abandoned();
+        if (!abandoned.isEmpty() && isDue(checkedNanos, CHECK_MILLIS)) {
+            String running = String.join("\n", runningStatements(seconds));
+            abandoned.stream()
+                    .filter(place -> !running.contains(commentOf(place)))
+                    .forEach(connections::ended);
+        }
+    }
+
+    /** A session that waits for its client is dead, and holds no place. */
+    private List<String> runningStatements(int seconds) {
+        String sql = dialect == Dialect.POSTGRESQL
+                ? "SELECT left(query, 60) FROM pg_stat_activity WHERE state = 'active' AND wait_event_type IS DISTINCT FROM 'Client' AND POSITION(? IN query) > 0"
+                : "SELECT LEFT(info, 60) FROM information_schema.processlist WHERE POSITION(? IN info) > 0";
+        try {
+            return of(Purpose.CHECK, seconds).query(sql, (row, number) -> row.getString(1), mark);
+        } catch (DataAccessResourceFailureException e) {
+            if (e.getCause() instanceof SQLException cause && SqlFailure.of(cause) == SqlFailure.REFUSED) {
+                return List.of(); // without the right to look, no place would ever become free
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isDue(AtomicLong lastNanos, long everyMillis) {
+        long last = lastNanos.get();
+        return StoreConnections.millisSince(last) >= everyMillis && lastNanos.compareAndSet(last, System.nanoTime());
+    }
+
+    private static RuntimeException translate(SQLException e) {
+        return switch (SqlFailure.of(e)) {
+            case DUPLICATE_KEY -> new DuplicateKeyException(e.getMessage(), e);
+            case BUSY ->
+                new StoreBusyException("another session may hold a lock on the table or the row: " + e.getMessage(), e);
+            case SERVER_FULL ->
+                new DataAccessResourceFailureException(e.getMessage() + ". " + FirstConnection.WHEN_FULL, e);
+            default -> new DataAccessResourceFailureException(e.getMessage(), e);
+        };
+    }
+}

@@ -1,0 +1,30 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import static org.awaitility.Awaitility.await;
+/** A replica that cannot reach the active one is out of service, but never the last one. */
+class DatabaseReadinessIT {
+
+    @Test
+    void standbyIsOutOfServiceOnlyWhileAnotherNodeServes() throws Exception {
+        try (DatabaseCluster cluster = DatabaseCluster.create("readiness", 3)) {
+            cluster.network.split(0);
+            cluster.start(0);
+            cluster.start(1);
+            assertThat(cluster.isReady(0)).isTrue();
+            assertThat(cluster.node(1).ask("readiness")).containsKey("OUT_OF_SERVICE");
+
+            cluster.network.split(2);
+            cluster.awaitActive(0, 1);
+            assertThat(cluster.isReady(1)).isTrue();
+
+            cluster.start(2);
+            assertThat(cluster.isReady(2)).isFalse();
+            cluster.node(0).kill();
+            cluster.node(1).kill();
+            await().until(() -> cluster.isReady(2));
+            assertThat(cluster.role(2)).containsKey("STANDBY");
+        }
+    }
+}
