@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,9 @@ final class Referee {
     /** The last instance of a job that ended by itself. */
     private SimulatedProcess finished;
 
+    /** The children with the name {@link SimulatedClients#IN_TURN} that have run and were not terminated. */
+    private final Set<UUID> unterminated = new HashSet<>();
+
     private final Set<String> mustRun = new TreeSet<>();
     private final Set<String> ending = new TreeSet<>();
     private final Set<String> mustNotRun = new TreeSet<>();
@@ -49,6 +53,9 @@ final class Referee {
     private int starts;
     private int losses;
     private boolean split;
+
+    /** Whether a standby has taken over, whose clock may be behind that of the nodes before. */
+    private boolean otherClock;
 
     /**
      * The last run of a schedule.
@@ -78,6 +85,9 @@ final class Referee {
 
     void begins(SimulatedProcess process) {
         starts++;
+        if (process.name().equals(SimulatedClients.IN_TURN)) {
+            unterminated.add(process.madeBy());
+        }
         onBegin.accept(process);
         simulation.trace(process, "begins");
         List<SimulatedProcess> others = alive.computeIfAbsent(process.name(), name -> new ArrayList<>(2));
@@ -121,6 +131,7 @@ final class Referee {
 
     /** A standby gets only what the store has. */
     void standbyTakesOver() {
+        otherClock = true;
         lost();
         IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
     }
@@ -135,6 +146,7 @@ final class Referee {
 
     /** Called when a child is stopped for good. A very late copy of its start request may create it again. */
     void stopsForGood(SimulatedProcess process) {
+        unterminated.remove(process.madeBy());
         checkpoints.remove(process.madeBy());
         storedCheckpoints.remove(process.madeBy());
     }
@@ -312,11 +324,17 @@ final class Referee {
         if (!running.isEmpty()) {
             return "removed, but runs";
         }
-        if (hasTwoSides() && record != null && (record.failedToStart() || name.equals(SimulatedClients.IN_TURN))) {
+        if (hasTwoSides() && record != null && (record.failedToStart() || endsRival(record))) {
             return null; // each side has started a child with this name, and the one that has won has ended
         }
         boolean kept = simulation.store != null || !partitionsLost.contains(Simulation.partitionOf(name));
         return kept && mustRun.contains(name) ? "was started and never terminated, but is lost" : null;
+    }
+
+    /** Whether a child with this name has run that is not the one of the tombstone, and was not terminated. */
+    private boolean endsRival(ChildRecord tombstone) {
+        return tombstone.name().equals(SimulatedClients.IN_TURN)
+                && unterminated.stream().anyMatch(child -> !child.equals(tombstone.startId()));
     }
 
     private @Nullable String problemOfLive(ChildRecord record, List<SimulatedProcess> running, String home) {
@@ -363,7 +381,11 @@ final class Referee {
         }
         Run last = runs.get(process.madeBy());
         boolean recent = last != null && process.node().time().epochMillis() - last.scheduledFor() < LONGEST_DELAY;
-        return recent || record.spec().runs().isEmpty() ? null : "its schedule stands still";
+        // the next run was planned by another clock, and this one has not passed it yet
+        boolean early = otherClock
+                && record.spec().runs().stream()
+                        .allMatch(run -> process.node().time().epochMillis() - run.next() < LONGEST_DELAY);
+        return recent || early || record.spec().runs().isEmpty() ? null : "its schedule stands still";
     }
 
     void check(boolean holds, Supplier<String> message) {

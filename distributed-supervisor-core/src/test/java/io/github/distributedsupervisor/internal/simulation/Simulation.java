@@ -243,10 +243,13 @@ final class Simulation {
 
     // ---- processes
 
-    /** Only with a quorum does each node take over the time of the others before it runs children. */
+    /** Without a quorum, a node can run children before it has heard the time of the others. */
     SimulatedNode newNode() {
-        SimulatedClock clock =
-                new SimulatedClock(this, mode == Mode.MAJORITY ? skew() : between(-100, 100), between(-5, 5));
+        return newNode(mode == Mode.NO_QUORUM ? between(-100, 100) : skew());
+    }
+
+    SimulatedNode newNode(long skew) {
+        SimulatedClock clock = new SimulatedClock(this, skew, between(-5, 5));
         SimulatedNode node = new SimulatedNode(nodes.size(), this, clock);
         nodes.add(node);
         return node;
