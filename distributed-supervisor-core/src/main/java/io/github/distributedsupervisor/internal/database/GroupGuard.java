@@ -68,6 +68,7 @@ public class GroupGuard extends Authority {
     private boolean wantsToBeListed;
     private volatile boolean admitted;
     private volatile BooleanSupplier childless = () -> true;
+    private volatile BooleanSupplier holdsRecordsAside = () -> false;
     private volatile Runnable onChange = () -> {};
     private final AtomicBoolean lossesAccepted = new AtomicBoolean();
 
@@ -118,6 +119,7 @@ public class GroupGuard extends Authority {
         GroupLeases policy = new GroupLeases(parts, this);
         childless = parts.children().areStopped();
         onChange = policy::changed;
+        holdsRecordsAside = policy::holdsRecordsAside;
         return policy;
     }
 
@@ -398,7 +400,9 @@ public class GroupGuard extends Authority {
 
     @Override
     public long giveUp(Set<String> members) {
-        return waitMillis();
+        return Math.max(
+                waitMillis(),
+                holdsRecordsAside.getAsBoolean() ? marginOf(lease().length()).toMillis() : 0);
     }
 
     @Override

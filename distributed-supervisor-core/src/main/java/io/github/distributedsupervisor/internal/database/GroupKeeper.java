@@ -133,7 +133,7 @@ final class GroupKeeper {
     void close() {
         closed = true;
         database.execute(() -> {
-            successors.end();
+            successors.end(!unlisted.isDone());
         });
     }
 
@@ -348,8 +348,7 @@ final class GroupKeeper {
 
     private Reading find() {
         Group row = store.read();
-        return new Reading(
-                row, row.nodes().stream().anyMatch(successors::isDead), row.equals(Group.NONE) && store.hasChildren());
+        return new Reading(row, successors.cannotAgree(row.nodes()), row.equals(Group.NONE) && store.hasChildren());
     }
 
     /** @param known the row that this node knew before the read. The database may have lost it */

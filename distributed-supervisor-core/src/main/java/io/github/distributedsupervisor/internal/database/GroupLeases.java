@@ -31,6 +31,11 @@ final class GroupLeases extends LeasePolicy {
         this.group = new GroupKeeper(parts, guard);
     }
 
+    /** No child may be claimed then, because its last checkpoint may be among them. Any thread. */
+    boolean holdsRecordsAside() {
+        return group.records.anyAside();
+    }
+
     /** Called when the guard has learned something. Any thread. */
     void changed() {
         group.wake();

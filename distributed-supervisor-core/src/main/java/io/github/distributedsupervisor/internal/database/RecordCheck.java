@@ -145,6 +145,10 @@ final class RecordCheck {
                 && !(guard.members().allHeard() && guard.missing().isEmpty());
     }
 
+    boolean anyAside() {
+        return !aside.isEmpty();
+    }
+
     private boolean setAside() throws Exception {
         long resignations = guard.resignations();
         guard.invalidateMap();

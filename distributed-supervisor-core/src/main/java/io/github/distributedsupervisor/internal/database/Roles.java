@@ -65,7 +65,8 @@ final class Roles {
 
     /** @param failure null when the last statement has succeeded */
     void databaseAnswered(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         String problem = cause == null ? null : LogText.explain(cause);
         if (problem != null) {
             watched = null;

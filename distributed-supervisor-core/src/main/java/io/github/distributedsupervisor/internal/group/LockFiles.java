@@ -6,12 +6,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class LockFiles implements Successors {
             LOCKED.put(file, channel);
             channel.lock();
         } catch (IOException | RuntimeException e) {
-            end();
+            end(true);
             deleteOwnFile();
             LOG.warn(
                     "cannot lock a file in {}: {}. After a crash of all nodes, the next one waits for the outage"
@@ -134,15 +134,20 @@ public final class LockFiles implements Successors {
     }
 
     @Override
-    public void end() {
+    public boolean hasLeft(String node) {
+        return isDead(node) && directory.resolve(nameOf(node)).toFile().length() > 0;
+    }
+
+    @Override
+    public void end(boolean listed) {
         Path file = own;
         if (file == null) {
             return;
         }
         synchronized (LOCKED) {
             try (FileChannel locked = LOCKED.remove(file)) {
-                if (locked != null) {
-                    Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+                if (locked != null && !listed) {
+                    locked.write(StandardCharsets.US_ASCII.encode("left"));
                 }
             } catch (IOException e) {
                 LOG.debug("cannot release {}", file, e);

@@ -85,11 +85,16 @@ final class ConfirmedChanges {
         if (change.needsBackups() && !child.backedUp) {
             writeAgain(change);
         } else if (change.needsStore() && !child.stored) {
-            var unused = records.whenStored(child.record())
-                    .thenAcceptAsync(stored -> inStore(change, stored), threads.control());
+            awaitStore(change, records.whenStored(child.record()));
         } else {
             confirm(child.stored ? Checkpoint.STORED : Checkpoint.IN_CLUSTER, change.written());
         }
+    }
+
+    /** Ends the wait with the change, or a long outage would keep each state in memory. */
+    private void awaitStore(Change change, CompletableFuture<Boolean> saved) {
+        var unused = saved.thenAcceptAsync(stored -> inStore(change, stored), threads.control());
+        var unusedToo = change.written().whenCompleteAsync((where, failure) -> saved.complete(false), Runnable::run);
     }
 
     /** After a save that was superseded or refused, the next change of the map shows whether the instance was replaced. */

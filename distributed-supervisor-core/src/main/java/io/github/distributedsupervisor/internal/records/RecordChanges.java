@@ -21,7 +21,7 @@ public interface RecordChanges {
 
     /**
      * Waits for the save of a record whose change has gone on without the store, however long that takes. Completes with
-     * false when the store will never have this record.
+     * false when the store will never have this record. A caller that gives up completes it.
      */
     default CompletableFuture<Boolean> whenStored(ChildRecord record) {
         return CompletableFuture.completedFuture(false);

@@ -198,9 +198,13 @@ public class MapRecords implements Records {
     }
 
     private CompletableFuture<Boolean> save(ChildRecord record, Wait wait) {
-        return writes == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("no store"))
-                : writes.save(record, wait).thenApplyAsync(result -> result == WriteResult.SAVED, Runnable::run);
+        if (writes == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("no store"));
+        }
+        CompletableFuture<WriteResult> result = writes.save(record, wait);
+        CompletableFuture<Boolean> saved = result.thenApplyAsync(WriteResult.SAVED::equals, Runnable::run);
+        saved.thenRunAsync(() -> result.complete(WriteResult.UNKNOWN), Runnable::run); // if the caller gives up
+        return saved;
     }
 
     @Override

@@ -187,13 +187,13 @@ final class StoreWrites {
         saveReady();
     }
 
-    /** Deletions and outlines come alone. Blocks. */
+    /** Deletions, and records that the map must give, come alone. Blocks. */
     private List<WriteResult> write(List<Taken> records) {
         Taken first = records.get(0);
         if (first.record == null) {
             return List.of(deleteRow(first.name));
         }
-        if (!first.record.isOutline()) {
+        if (records.size() > 1 || !first.needsMap) {
             return saveRows(records.stream()
                     .map(taken -> Objects.requireNonNull(taken.record))
                     .toList());
@@ -234,26 +234,25 @@ final class StoreWrites {
         probe.heard();
         List<Runnable> answers = new ArrayList<>();
         synchronized (unsaved) {
-            if (!unsaved.end(attempt)) {
-                return; // cancelled before, so it is saved a second time, which is harmless
-            }
+            boolean cancelled = !unsaved.end(attempt); // then it is saved a second time, which is harmless
+
             for (int i = 0; i < results.size(); i++) {
                 Taken taken = attempt.records.get(i);
                 WriteResult result = results.get(i);
-                answers.add(
-                        result == WriteResult.REFUSED
-                                ? retryLater(taken, result, new IllegalStateException(BatchStore.NOT_LISTED))
-                                : decided(taken, result));
+                if (result != WriteResult.REFUSED) {
+                    List<Waiter> waiters = cancelled ? unsaved.waitingFor(taken) : unsaved.decided(taken);
+                    answers.add(() -> tell(waiters, taken, result));
+                } else if (!cancelled) {
+                    answers.add(retryLater(taken, result, new IllegalStateException(BatchStore.NOT_LISTED)));
+                }
             }
         }
         answers.forEach(Runnable::run);
     }
 
-    /** Returns what answers those who wait, to be run without the lock. */
-    private Runnable decided(Taken taken, WriteResult result) {
-        List<Waiter> waiters = unsaved.decided(taken);
+    private static void tell(List<Waiter> waiters, Taken taken, WriteResult result) {
         long incarnation = taken.record == null ? 0 : taken.record.incarnation();
-        return () -> waiters.forEach(waiter -> waiter.result()
+        waiters.forEach(waiter -> waiter.result()
                 .complete(
                         result == WriteResult.SAVED && incarnation > waiter.incarnation()
                                 ? WriteResult.SUPERSEDED

@@ -28,6 +28,9 @@ final class UnsavedRecords {
 
     private static final int ENOUGH_REFUSALS = 3;
 
+    /** Shorter than the life of a tombstone. An older record could bring back a child that was terminated elsewhere. */
+    private static final long OLD_MILLIS = 2_700_000;
+
     private final Time time;
     private final boolean together;
     private final int atOnce;
@@ -47,6 +50,7 @@ final class UnsavedRecords {
     private final class Unsaved {
         final String name;
         long sinceMillis = time.millis();
+        long changedMillis = sinceMillis;
         /** Null when the name must be deleted from the store. */
         @Nullable
         ChildRecord record;
@@ -60,6 +64,12 @@ final class UnsavedRecords {
         boolean waitsForRetry;
         /** Whether a call with it has failed, so that it must not take others with it. */
         boolean alone;
+
+        /** Whether the map must give the record: this is only an outline, or its child may be gone since. */
+        boolean needsMap() {
+            return record != null
+                    && (record.isOutline() || (record.live() && time.millis() - changedMillis > OLD_MILLIS));
+        }
 
         Unsaved(String name, @Nullable ChildRecord record) {
             this.name = name;
@@ -80,6 +90,8 @@ final class UnsavedRecords {
         /** Null when the name must be deleted from the store. */
         final @Nullable ChildRecord record;
 
+        final boolean needsMap;
+
         private final Unsaved unsaved;
         private final List<Waiter> waiters;
 
@@ -87,6 +99,7 @@ final class UnsavedRecords {
             this.name = unsaved.name;
             this.unsaved = unsaved;
             this.record = unsaved.record;
+            this.needsMap = unsaved.needsMap();
             this.waiters = unsaved.waiters;
             unsaved.waiters = new ArrayList<>();
         }
@@ -119,6 +132,7 @@ final class UnsavedRecords {
             ready.add(entry);
         } else if (replaces(record, entry.record)) {
             entry.record = record;
+            entry.changedMillis = time.millis();
         }
         if (entry.waitsForRetry || (!isPostponed(entry) && postponed.remove(entry))) {
             entry.waitsForRetry = false;
@@ -225,8 +239,8 @@ final class UnsavedRecords {
     }
 
     private boolean mayShare(@Nullable Unsaved entry) {
-        ChildRecord record = !together || entry == null || entry.alone ? null : entry.record;
-        return record != null && !record.isOutline() && !record.unreadable() && record.bytes() <= SMALL_BYTES;
+        ChildRecord record = !together || entry == null || entry.alone || entry.needsMap() ? null : entry.record;
+        return record != null && !record.unreadable() && record.bytes() <= SMALL_BYTES;
     }
 
     private @Nullable Unsaved takeNext() {
@@ -253,6 +267,11 @@ final class UnsavedRecords {
     /** Returns false when the attempt was cancelled. Otherwise each of its records must be decided or refused now. */
     synchronized boolean end(Attempt attempt) {
         return attempts.remove(attempt);
+    }
+
+    /** Those who still wait for exactly this record, after its attempt was cancelled. */
+    synchronized List<Waiter> waitingFor(Taken taken) {
+        return List.copyOf(taken.isNewest() ? taken.unsaved.waiters : taken.waiters);
     }
 
     /** Notes that a record needs no further attempt, and returns those who waited for it. */

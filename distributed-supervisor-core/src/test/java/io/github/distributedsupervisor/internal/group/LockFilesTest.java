@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LockFilesTest {
 
@@ -50,7 +53,7 @@ class LockFilesTest {
         node.begin(NODE);
         assertThat(new LockFiles(directory).isDead(NODE)).isFalse();
 
-        node.end();
+        node.end(true);
 
         assertThat(new LockFiles(directory).isDead(NODE)).isTrue();
     }
@@ -62,5 +65,17 @@ class LockFilesTest {
         assertThat(new LockFiles(directory).isDead("other@host")).isFalse();
         assertThat(new LockFiles(Files.createDirectory(directory.resolve("below"))).isDead("../other@host"))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeThatHasLeftTheListSaysNothingAboutTheOthers(boolean listed) {
+        LockFiles node = new LockFiles(directory);
+        node.begin(NODE);
+        node.end(listed);
+
+        assertThat(new LockFiles(directory).cannotAgree(Set.of(NODE))).isTrue();
+        assertThat(new LockFiles(directory).cannotAgree(Set.of(NODE, "fedcba9876543210@10.0.0.2:5701")))
+                .isEqualTo(listed);
     }
 }

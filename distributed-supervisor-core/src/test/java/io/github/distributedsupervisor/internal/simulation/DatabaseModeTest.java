@@ -344,4 +344,27 @@ class DatabaseModeTest {
     private static boolean saysWentBack(SimulatedNode node) {
         return String.valueOf(node.records().storeReport().problem()).contains("went back");
     }
+
+    @Test
+    void saveThatHasWaitedForAnHourBringsNoTerminatedChildBack() {
+        add();
+        add();
+        startChild();
+        SimulatedNode host = last().node();
+        SimulatedNode other = simulation.nodes().get(1 - host.number());
+        database.cutOff(host);
+        simulation.runFor(TOLERANCE);
+        host.host().release(NAME, 0, other.id(), true, reply -> {});
+        simulation.runFor(TOLERANCE);
+        new SimulatedClients(simulation).terminateOn(other, NAME);
+        simulation.runFor(Duration.ofMinutes(80).toMillis());
+        assertThat(host.records().storeReport().unsaved()).isOne();
+        assertThat(simulation.store.all()).as("the tombstone has expired").isEmpty();
+
+        database.reconnect();
+        simulation.runFor(TOLERANCE);
+
+        assertThat(host.records().storeReport().unsaved()).isZero();
+        assertThat(simulation.store.all()).isEmpty();
+    }
 }

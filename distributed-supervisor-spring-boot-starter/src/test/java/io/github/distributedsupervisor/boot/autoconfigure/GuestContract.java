@@ -132,7 +132,8 @@ abstract class GuestContract {
         dump("shop", tables);
         IntStream.range(0, 10).forEach(counter -> nodes.get(0).add(counter, 100));
         nodes.get(0).supervisor.terminateChild("counter-10");
-        String versions = "SELECT child_name, revision, removed FROM supervised_child ORDER BY child_name";
+        String versions =
+                "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child ORDER BY child_name";
         await().during(Duration.ofSeconds(4)).until(() -> !output.getAll().contains("went back"));
         List<Map<String, Object>> before = database.sql().queryForList(versions);
 

@@ -51,7 +51,7 @@ class MariaDbFaultsIT extends DatabaseServerContract {
                 .withPropertyValues(properties())
                 .run(context -> assertThat(output).doesNotContain("can be lost"));
         JdbcTemplate sql = new JdbcTemplate(unpooled());
-        sql.execute("CREATE TABLE myisam_child ENGINE = MyISAM SELECT * FROM supervised_child WHERE 1 = 0");
+        sql.execute("CREATE TABLE myisam_child (child_name VARCHAR(200), content BLOB) ENGINE = MyISAM");
         try {
             StoreContexts.runner()
                     .withPropertyValues(properties())

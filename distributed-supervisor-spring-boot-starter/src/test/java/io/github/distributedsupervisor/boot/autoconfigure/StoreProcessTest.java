@@ -7,20 +7,24 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.autoconfigure.KeeperProcess.Job;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What only a real process shows: its heap is small, or it ends. */
 @Tag("slow")
@@ -59,6 +63,31 @@ class StoreProcessTest {
             try (KeeperProcess small = process(Job.READ, "", "-Xmx192m", collector)) {
                 small.awaitJob();
             }
+        }
+    }
+
+    /** Each save copies its state several times, and an embedded database keeps such copies in the same heap. */
+    @Test
+    void restoreSavesNothingThatItHasJustLoaded() {
+        String times = "SELECT child_name, updated_at FROM supervised_child ORDER BY child_name";
+        List<Map<String, Object>> before;
+        try (ConfigurableApplicationContext node = KeeperProcess.start(properties(""))) {
+            putToSleep(node.getBean(DistributedSupervisor.class));
+            before = new JdbcTemplate(node.getBean(DataSource.class)).queryForList(times);
+        }
+
+        try (ConfigurableApplicationContext node = KeeperProcess.start(properties(""))) {
+            SupervisorOperations operations =
+                    node.getBean(DistributedSupervisor.class).operations();
+            await().until(() -> operations.overview().children().total() == KeeperProcess.SLEEPERS
+                    && operations.local().store().unsaved() == 0);
+
+            assertThat(new JdbcTemplate(node.getBean(DataSource.class))
+                            .queryForList(times).stream()
+                                    .filter(row -> !before.contains(row))
+                                    .count())
+                    .as("rewritten rows")
+                    .isZero();
         }
     }
 

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.awaitility.Awaitility.await;
+
+import org.junit.jupiter.api.Test;
+
 /** A replica that cannot reach the active one is out of service, but never the last one. */
 class DatabaseReadinessIT {
 

@@ -162,7 +162,15 @@ final class Login {
                     Integer.toString(ANSWER_SECONDS));
         }
         if (drivers.contains("mariadb") || drivers.contains("mysql")) {
-            return Map.of("connectTimeout", millis, "socketTimeout", millis, "retriesAllDown", "4");
+            return Map.of(
+                    "connectTimeout",
+                    millis,
+                    "socketTimeout",
+                    millis,
+                    "retriesAllDown",
+                    "4",
+                    "useLocalSessionState",
+                    "true"); // the last saves MySQL a round trip
         }
         return drivers.contains("h2") && !url.toUpperCase(Locale.ROOT).contains("NETWORK_TIMEOUT")
                 ? Map.of("NETWORK_TIMEOUT", millis)

@@ -1,12 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import java.sql.Connection;
-import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +33,7 @@ public final class ModeSwitch {
     public void refuseListedNodes() {
         List<String> lists;
         try {
-            lists = Boolean.TRUE.equals(jdbc.execute(ModeSwitch::mayHaveLists)) ? lists() : List.of();
+            lists = mayHaveLists() ? lists() : List.of();
         } catch (DataAccessException e) {
             if (!(e.getMostSpecificCause() instanceof SQLException cause)
                     || !String.valueOf(cause.getSQLState()).startsWith("42")) {
@@ -66,12 +62,11 @@ public final class ModeSwitch {
     }
 
     /** Asks the catalog first, because databases and drivers log a failed query as an error. */
-    private static boolean mayHaveLists(Connection connection) throws SQLException {
-        DatabaseMetaData about = connection.getMetaData();
-        String name = about.storesUpperCaseIdentifiers() ? Tables.GROUP.toUpperCase(Locale.ROOT) : Tables.GROUP;
-        try (ResultSet found = about.getTables(null, null, name, null)) {
-            return found.next();
-        }
+    private boolean mayHaveLists() {
+        return statements.dialect() != null
+                && statements
+                        .of(Purpose.READ)
+                        .exists("SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE LOWER(TABLE_NAME) = ?", Tables.GROUP);
     }
 
     private List<String> lists() {

@@ -277,8 +277,9 @@ public final class Statements {
         try {
             return of(Purpose.CHECK, seconds).query(sql, (row, number) -> row.getString(1), mark);
         } catch (DataAccessResourceFailureException e) {
-            if (e.getCause() instanceof SQLException cause && SqlFailure.of(cause) == SqlFailure.REFUSED) {
-                return List.of(); // without the right to look, no place would ever become free
+            if (e.getCause() instanceof SQLException cause
+                    && String.valueOf(cause.getSQLState()).matches("(0A|42|HY)...")) {
+                return List.of(); // if the server or a proxy refuses the question, no place would ever become free
             }
             throw e;
         }

@@ -160,7 +160,7 @@ final class StoreConnections implements AutoCloseable {
 
     private boolean keepsLinkOf(Place place) {
         Link link = place.link;
-        return link != null && (!link.borrowed || (!connector.logsIn() && place.purpose == Purpose.MEMBERSHIP));
+        return link != null && (!link.borrowed || (!connector.logsIn() && !place.purpose.isForChildren()));
     }
 
     private Place occupy(Purpose purpose, @Nullable Link link) {
@@ -251,7 +251,9 @@ final class StoreConnections implements AutoCloseable {
     /** Closes a connection, and the idle ones, which lead to the same server. */
     void discard(Place place, boolean mayStillRun) {
         place.link().close();
-        takeIdle(0).forEach(Link::close);
+        if (keepsLinkOf(place)) {
+            takeIdle(0).forEach(Link::close);
+        }
         synchronized (this) {
             if (mayStillRun) {
                 abandoned.add(place);
