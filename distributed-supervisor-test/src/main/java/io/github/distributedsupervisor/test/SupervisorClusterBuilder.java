@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.PlainNodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.SpringNodeLauncher;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ public final class SupervisorClusterBuilder {
     private ClusterConfigurer configurer = new ClusterConfigurer() {};
     private boolean overlapAllowed = true;
     private @Nullable Duration outageTolerance;
+    private @Nullable Defaults defaults;
 
     SupervisorClusterBuilder() {}
 
@@ -40,6 +44,17 @@ public final class SupervisorClusterBuilder {
             throw new IllegalArgumentException("nodes must be 1 to " + MOST_NODES + ", but is " + count);
         }
         this.nodes = count;
+        return this;
+    }
+
+    /**
+     * Sets the version whose default behaviour the nodes have.
+     *
+     * @param version by default that of the application, or {@link Defaults#V0_2} for nodes without Spring
+     * @return this
+     */
+    public SupervisorClusterBuilder defaults(Defaults version) {
+        this.defaults = Objects.requireNonNull(version);
         return this;
     }
 
@@ -146,7 +161,7 @@ public final class SupervisorClusterBuilder {
 
     private NodeLauncher launcher() {
         if (!childTypes.isEmpty()) {
-            return new PlainNodeLauncher(childTypes);
+            return new PlainNodeLauncher(childTypes, Objects.requireNonNullElse(defaults, Defaults.V0_2));
         }
         if (isPresent()) {
             List<Class<?>> sources = classes;
@@ -154,7 +169,11 @@ public final class SupervisorClusterBuilder {
                 sources = SpringNodeLauncher.applicationOf(testClass).stream().toList();
             }
             if (!sources.isEmpty()) {
-                return new SpringNodeLauncher(sources, properties);
+                List<String> all = new ArrayList<>(properties);
+                if (defaults != null) {
+                    all.add(0, "distributed-supervisor.defaults=" + defaults);
+                }
+                return new SpringNodeLauncher(sources, all);
             }
         }
         throw new IllegalStateException(

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.Defaults;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -84,6 +85,9 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
                 .classes(wanted.classes())
                 .properties(wanted.properties())
                 .allowOverlapWhilePartitioned(wanted.allowOverlapWhilePartitioned());
+        if (!wanted.defaults().isEmpty()) {
+            builder.defaults(Defaults.parse(wanted.defaults()));
+        }
         if (wanted.database()) {
             builder.database(Duration.ofSeconds(wanted.outageToleranceSeconds()));
         }

@@ -37,6 +37,13 @@ public @interface SupervisorClusterTest {
     int nodes() default 3;
 
     /**
+     * The version whose default behaviour the nodes have, as with {@code distributed-supervisor.defaults}.
+     *
+     * @return such as {@code v0.3}; by default that of the application, or {@code v0.2} for nodes without Spring
+     */
+    String defaults() default "";
+
+    /**
      * The classes of the children, for nodes without Spring.
      *
      * @return the classes; empty if the nodes are Spring Boot applications

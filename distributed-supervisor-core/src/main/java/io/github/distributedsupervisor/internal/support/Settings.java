@@ -38,7 +38,8 @@ public record Settings(
         int historySize,
         int failoverSlice,
         int directNodes,
-        boolean eventsSuppressed) {
+        boolean eventsSuppressed,
+        Behaviour behaviour) {
 
     public Settings {
         nodes = Set.copyOf(nodes);

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -23,6 +24,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
+import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -80,7 +82,8 @@ final class SimulatedNode {
                 0,
                 asIfLarge ? 1 : 1_024,
                 asIfLarge ? 1 : 8,
-                false);
+                false,
+                Behaviour.of(Defaults.V0_2));
     }
 
     private final int number;

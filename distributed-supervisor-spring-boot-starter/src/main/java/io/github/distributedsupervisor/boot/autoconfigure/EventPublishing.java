@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
+import io.github.distributedsupervisor.boot.ValueChangedEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
@@ -86,6 +87,11 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void childStateUnreadable(ChildId id, String type, String why) {
         publisher.publishEvent(new ChildStateUnreadableEvent(supervisor, id, type, why));
+    }
+
+    @Override
+    public void valueChanged(String valueClass, String why) {
+        publisher.publishEvent(new ValueChangedEvent(supervisor, valueClass, why));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
@@ -256,6 +257,10 @@ class SupervisorFactory {
                 .nodes(properties.nodes().toArray(String[]::new))
                 .nodeMonitoring(properties.nodeMonitoring())
                 .virtualThreads(Threading.VIRTUAL.isActive(environment));
+        builder.defaults(Defaults.parse(properties.defaults()));
+        Optional.ofNullable(properties.applyDeclarations()).ifPresent(builder::applyDeclarations);
+        Optional.ofNullable(properties.expireCasts()).ifPresent(builder::expireCasts);
+        Optional.ofNullable(properties.strictValues()).ifPresent(builder::strictValues);
         DataSize maxMemory = properties.mailbox().maxMemory();
         if (maxMemory != null) {
             builder.messageMemory(maxMemory.toBytes());

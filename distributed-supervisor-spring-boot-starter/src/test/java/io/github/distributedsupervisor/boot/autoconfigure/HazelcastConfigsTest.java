@@ -33,7 +33,7 @@ class HazelcastConfigsTest {
                 "2m",
                 null,
                 new Cluster.Kubernetes(null),
-                new Cluster.Ssl(null));
+                new Cluster.Ssl(null, false, List.of()));
     }
 
     private static Cluster bound(Map<String, String> properties) {

@@ -70,8 +70,11 @@ public final class EmptyValues extends AbstractBindHandler {
                 && bound instanceof List<?> list
                 && target.getType().resolveGeneric(0) == String.class
                 && !name.getLastElement(Form.UNIFORM).equals("args")) {
+            boolean subjects = name.getLastElement(Form.UNIFORM).equals("allowednames"); // they contain commas
             List<String> entries = list.stream()
-                    .flatMap(entry -> Stream.of(entry.toString().split(",", -1)))
+                    .flatMap(entry -> subjects
+                            ? Stream.of(entry.toString())
+                            : Stream.of(entry.toString().split(",", -1)))
                     .map(String::strip)
                     .filter(entry -> !entry.isEmpty())
                     .distinct()

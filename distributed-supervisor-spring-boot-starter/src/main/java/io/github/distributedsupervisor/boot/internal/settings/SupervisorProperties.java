@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.settings;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
@@ -23,6 +24,14 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
  *
  * @param enabled Whether to create a supervisor.
+ * @param defaults Version whose default behaviour applies: 'v0.3', which is recommended, or 'v0.2'. A property that is
+ *     set explicitly wins.
+ * @param applyDeclarations Whether existing children follow their declarations and on-demand templates once all nodes
+ *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3.
+ * @param expireCasts Whether a cast is dropped when it has waited in the mailbox of a busy child for too long. False
+ *     with the defaults v0.3.
+ * @param strictValues Whether a state or message is refused when reading it would change it or drop a field. Otherwise
+ *     the change is only reported. True with the defaults v0.3.
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
  * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
  * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own.
@@ -71,6 +80,10 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("distributed-supervisor")
 public record SupervisorProperties(
         @DefaultValue("true") boolean enabled,
+        @DefaultValue("v0.2") String defaults,
+        @Nullable Boolean applyDeclarations,
+        @Nullable Boolean expireCasts,
+        @Nullable Boolean strictValues,
         @DefaultValue("default") String name,
         @Nullable String nodeName,
         @DefaultValue("5s") Duration callTimeout,
@@ -102,6 +115,7 @@ public record SupervisorProperties(
 
     public SupervisorProperties {
         Quorum.parse(minNodes); // fails for an invalid value, so that Spring names the property
+        Defaults.parse(defaults);
         nodes = List.copyOf(nodes);
         messagePackages = List.copyOf(messagePackages);
         answers = List.copyOf(answers);
@@ -362,7 +376,18 @@ public record SupervisorProperties(
          *
          * @param bundle Name of an SSL bundle of Spring Boot, with a key and a trust store. If set, all connections
          *     between members use TLS 1.3, and only nodes with a certificate that the bundle trusts can join.
+         * @param required Whether the application refuses to start without a bundle.
+         * @param allowedNames Subjects or alternative names, one of which the certificate of a member must have. By
+         *     default, every certificate that the bundle trusts is accepted.
          */
-        public record Ssl(@Nullable String bundle) {}
+        public record Ssl(
+                @Nullable String bundle,
+                @DefaultValue("false") boolean required,
+                @DefaultValue List<String> allowedNames) {
+
+            public Ssl {
+                allowedNames = List.copyOf(allowedNames);
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import java.time.Duration;
@@ -18,9 +19,11 @@ public final class PlainNodeLauncher implements NodeLauncher {
     private static final int CONCURRENT_MOVES = 32;
 
     private final List<Class<? extends Child>> childTypes;
+    private final Defaults defaults;
 
     /** Creates a launcher for nodes that can run these classes of children. */
-    public PlainNodeLauncher(List<Class<? extends Child>> childTypes) {
+    public PlainNodeLauncher(List<Class<? extends Child>> childTypes, Defaults defaults) {
+        this.defaults = defaults;
         this.childTypes = List.copyOf(childTypes);
     }
 
@@ -44,6 +47,7 @@ public final class PlainNodeLauncher implements NodeLauncher {
         HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(setup.applyTo(new Config()));
         try {
             DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast)
+                    .defaults(defaults)
                     .nodeName(setup.name())
                     .rebalance(STABLE_AFTER, CONCURRENT_MOVES)
                     .minResidency(Duration.ZERO);

@@ -1,0 +1,52 @@
+package io.github.distributedsupervisor;
+
+import java.util.List;
+
+/**
+ * The version whose default behaviour a supervisor has. An upgrade of the library does not change how an application
+ * behaves until the application chooses the newer defaults. A setting that is given explicitly always wins.
+ *
+ * <pre>{@code
+ * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_3).build();
+ * }</pre>
+ */
+public enum Defaults {
+    /** The behaviour of all versions before 0.3. It applies unless the application chooses another. */
+    V0_2("v0.2"),
+
+    /**
+     * Recommended. A running method may use the time of a drain, changed declarations are applied, a cast in a mailbox
+     * does not expire, and a value that would arrive changed is refused.
+     */
+    V0_3("v0.3");
+
+    private final String text;
+
+    Defaults(String text) {
+        this.text = text;
+    }
+
+    /**
+     * Reads the value of the property {@code distributed-supervisor.defaults}.
+     *
+     * @param text such as {@code v0.3}; the letter is optional
+     * @return the defaults of that version
+     * @throws IllegalArgumentException when the text names no known version
+     */
+    public static Defaults parse(String text) {
+        String given = text.strip().replace('_', '.');
+        for (Defaults each : values()) {
+            if (each.text.equalsIgnoreCase(given) || each.text.equals("v" + given)) {
+                return each;
+            }
+        }
+        throw new IllegalArgumentException(
+                "defaults must be one of " + List.of(values()) + ", but is '" + ChildName.excerpt(text) + "'");
+    }
+
+    /** Returns the value of the property, such as {@code v0.3}. */
+    @Override
+    public String toString() {
+        return text;
+    }
+}

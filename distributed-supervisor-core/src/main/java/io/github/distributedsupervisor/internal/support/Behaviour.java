@@ -1,0 +1,22 @@
+package io.github.distributedsupervisor.internal.support;
+
+import io.github.distributedsupervisor.Defaults;
+
+/**
+ * What depends on the {@link Defaults}, after explicit settings have been applied.
+ *
+ * @param methodsUseDrainTime whether a drain waits for the running method of a child that has no shutdown of its own
+ * @param applyDeclarations whether children follow the declarations and templates on which all nodes agree
+ * @param expireCasts whether a cast that waits in a mailbox for too long is dropped
+ * @param strictValues whether a value that would arrive changed is refused
+ */
+public record Behaviour(
+        boolean methodsUseDrainTime, boolean applyDeclarations, boolean expireCasts, boolean strictValues) {
+
+    public static Behaviour of(Defaults defaults) {
+        return switch (defaults) {
+            case V0_2 -> new Behaviour(false, false, true, false);
+            case V0_3 -> new Behaviour(true, true, false, true);
+        };
+    }
+}
