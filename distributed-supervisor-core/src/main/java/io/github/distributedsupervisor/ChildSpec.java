@@ -31,7 +31,7 @@ public final class ChildSpec {
         private @Nullable String name;
         private List<@Nullable Object> arguments = List.of();
         private Restart restart = Restart.PERMANENT;
-        private Shutdown shutdown = Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT);
+        private @Nullable Shutdown shutdown;
         private @Nullable RestartIntensity intensity;
         private @Nullable NodePin pin;
         private Duration passivateAfter = NEVER;
@@ -276,7 +276,17 @@ public final class ChildSpec {
      * @return the shutdown
      */
     public Shutdown shutdown() {
-        return content.shutdown;
+        return Objects.requireNonNullElse(content.shutdown, Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT));
+    }
+
+    /**
+     * Whether {@link #shutdown(Shutdown)} was called. If not, and with {@link Defaults#V0_3}, a running method may use
+     * the time of a drain.
+     *
+     * @return false when the default applies
+     */
+    public boolean hasOwnShutdown() {
+        return content.shutdown != null;
     }
 
     /**
@@ -328,6 +338,6 @@ public final class ChildSpec {
     public String toString() {
         // only the number of arguments, because they may contain secrets
         return "ChildSpec[type=" + content.type + ", name=" + content.name + ", arguments=" + content.arguments.size()
-                + ", restart=" + content.restart + ", shutdown=" + content.shutdown + ", pin=" + content.pin + "]";
+                + ", restart=" + content.restart + ", shutdown=" + shutdown() + ", pin=" + content.pin + "]";
     }
 }

@@ -387,6 +387,14 @@ public interface DistributedSupervisor extends AutoCloseable {
     void join();
 
     /**
+     * Says that the application has begun to shut down, but may still serve requests for a while. The children move to
+     * other nodes at once, and can still be called from here. Those that no other node can take keep running, and their
+     * states are saved each second, in case the process is killed. Call {@link #drain} and {@link #close} when the last
+     * request has ended. Does not wait. Idempotent. The starter calls this when its context begins to close.
+     */
+    default void beginShutdown() {}
+
+    /**
      * Moves all children of this node to other nodes, with their state, and moves this member's partitions to other
      * members. Call it right before you shut down the Hazelcast instance. If there is no other node, the children are
      * stopped. Idempotent.

@@ -57,8 +57,9 @@ public interface SupervisorListener {
     default void childQuarantined(ChildId id, String type, List<ChildFailure> failures) {}
 
     /**
-     * The state of a child could not be captured or is too large when the child left this node or went to sleep. The
-     * next instance continues from the last checkpoint, or without state if there is none.
+     * The state of a child could not be captured or is too large when the child left this node or went to sleep, or
+     * the child did not stop in time. The next instance continues from the last checkpoint, or without state if there
+     * is none.
      *
      * @param id the instance
      * @param type its type

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -36,6 +37,7 @@ final class CoordinatorClient {
     private final NodeDirectory directory;
     private final Transport transport;
     private final Threads threads;
+    private final TimeoutCauses causes;
     private final BiConsumer<NodeRequest, Consumer<NodeReply>> local;
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -50,7 +52,9 @@ final class CoordinatorClient {
             NodeDirectory directory,
             Transport transport,
             Threads threads,
-            BiConsumer<NodeRequest, Consumer<NodeReply>> local) {
+            BiConsumer<NodeRequest, Consumer<NodeReply>> local,
+            TimeoutCauses causes) {
+        this.causes = causes;
         this.directory = directory;
         this.transport = transport;
         this.threads = threads;
@@ -117,7 +121,9 @@ final class CoordinatorClient {
                                         deadline,
                                         pause,
                                         result,
-                                        failure == null ? "it is changing" : failure.toString());
+                                        failure == null
+                                                ? "it is changing"
+                                                : failure + causes.ofThreads(request.name()));
                             }
                         },
                         this::soon);
@@ -165,7 +171,8 @@ final class CoordinatorClient {
     }
 
     ChildUnavailableException tooLate(String request, @Nullable String why) {
-        String shortage = directory.shortage();
+        String noHost = causes.whyNoHost();
+        String shortage = noHost != null ? noHost : directory.shortage();
         return new ChildUnavailableException(request + " was not answered in time ("
                 + (shortage == null ? why : shortage) + "); it may still happen, look it up before you repeat it");
     }

@@ -387,6 +387,9 @@ final class DefaultOperations implements SupervisorOperations {
      * it, this fails, because no quorum confirms the lease of that node.
      */
     Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
+        if (parts.node().hasLeft()) {
+            return record(name, patience); // it has no lease any more; the coordinator checks what it has read
+        }
         CompletableFuture<@Nullable ChildRecord> confirmed =
                 parts.node().keeper().confirmedRead(() -> read(name));
         try {

@@ -24,6 +24,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -77,6 +78,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
             Transport transport,
             Messenger messenger,
             Channels channels,
+            TimeoutCauses causes,
             EventDispatcher events,
             PartitionReplicas replicas,
             @Nullable FlightRecorder recorder,
@@ -86,8 +88,8 @@ final class DefaultSupervisor implements DistributedSupervisor {
         this.name = name;
         this.parts = parts;
         this.settings = settings;
-        this.coordinators =
-                new CoordinatorClient(parts.directory(), parts.transport(), parts.threads(), parts.node()::control);
+        this.coordinators = new CoordinatorClient(
+                parts.directory(), parts.transport(), parts.threads(), parts.node()::control, parts.causes());
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
@@ -341,6 +343,11 @@ final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     @Override
+    public void beginShutdown() {
+        parts.node().beginShutdown();
+    }
+
+    @Override
     public boolean drain(Duration timeout) {
         return parts.node().drain(Settings.positive("timeout", timeout));
     }
@@ -349,7 +356,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     public void close() {
         boolean first = true;
         try {
-            first = parts.node().close();
+            first = parts.node().close(parts.channels()::hasUnsentCasts);
         } finally {
             if (first) {
                 // the threads end last, after all waiting callers have got an exception
@@ -358,6 +365,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 }
                 coordinators.close();
                 parts.channels().close();
+                parts.messenger().droppedCasts.summarizeNow();
                 parts.host().close();
                 parts.threads().closeWhen(parts.node()::hasNothingToHandOff);
             }

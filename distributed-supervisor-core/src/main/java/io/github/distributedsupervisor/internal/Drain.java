@@ -5,7 +5,9 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.DrainTime;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
@@ -38,6 +40,11 @@ public final class Drain {
     private final ScheduledExecutorService thread;
     private final Executor blocking;
     private volatile boolean refused;
+    private final Settings settings;
+    /** Whether the application still serves requests, so that a child which cannot move must keep running. */
+    private volatile boolean serving;
+    /** When the children must have left. */
+    private volatile long deadline;
 
     Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
         this.hazelcast = context.hazelcast();
@@ -47,16 +54,17 @@ public final class Drain {
         this.threads = context.threads();
         this.time = context.time();
         this.wake = wake;
+        this.settings = context.settings();
         this.thread = threads.ownThread("drain");
         this.blocking = threads.ownThread("demote");
     }
 
     /** Drains this node for good. Completes with true if all children left in time. Otherwise the rest is stopped. */
     public CompletableFuture<Boolean> run(Duration timeout, boolean withPartitions) {
-        long deadline = time.millis() + timeout.toMillis();
+        allow(timeout);
         return begin(timeout)
-                .thenComposeAsync(known -> giveUpPartitions(withPartitions, deadline), thread)
-                .thenComposeAsync(gone -> handOffChildren(deadline), thread)
+                .thenComposeAsync(known -> giveUpPartitions(withPartitions), thread)
+                .thenComposeAsync(gone -> handOffChildren(), thread)
                 .thenComposeAsync(empty -> leave().thenApplyAsync(done -> empty, thread), thread);
     }
 
@@ -66,7 +74,7 @@ public final class Drain {
      * for example because all nodes were drained at the same time.
      */
     public CompletableFuture<Boolean> rest(Duration timeout) {
-        long deadline = time.millis() + timeout.toMillis();
+        allow(timeout);
         return begin(timeout)
                 .thenComposeAsync(
                         known -> {
@@ -74,12 +82,63 @@ public final class Drain {
                                 LOG.warn("this node keeps its children, because no other node can take them now");
                                 return takeAgain().thenApplyAsync(ready -> false, thread);
                             }
-                            return handOffChildren(deadline)
+                            return handOffChildren()
                                     .thenComposeAsync(
                                             empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread),
                                             thread);
                         },
                         thread);
+    }
+
+    /**
+     * Begins a drain while the application still serves requests. Completes with false, and takes children again, when
+     * no other node is ready any more, because all were told to stop at the same time.
+     */
+    CompletableFuture<Boolean> beginWhileServing(Duration timeout) {
+        allow(timeout);
+        return begin(timeout)
+                .thenComposeAsync(
+                        known -> directory.view().readyNodes().isEmpty()
+                                ? takeAgain().thenApplyAsync(ready -> false, thread)
+                                : CompletableFuture.completedFuture(true),
+                        thread);
+    }
+
+    /**
+     * Goes on like {@link #run}, but children that no other node can take keep running until {@link #endServing}. An
+     * empty node leaves at once, because the platform may kill it. It rests instead if the others need it for their
+     * {@code min-nodes}.
+     */
+    CompletableFuture<Boolean> runWhileServing() {
+        serving = true;
+        host.stops.keepChildrenWithoutTarget(true);
+        return CompletableFuture.completedFuture(true)
+                .thenComposeAsync(this::giveUpPartitions, thread)
+                .thenComposeAsync(gone -> handOffChildren(), thread)
+                .thenComposeAsync(
+                        empty -> (serving && isNeeded() ? announce(NodeState.RESTING) : leave())
+                                .thenApplyAsync(done -> empty, thread),
+                        thread);
+    }
+
+    private boolean isNeeded() {
+        int others = directory.view().readyNodes().size();
+        return others < settings.quorum().needed(others);
+    }
+
+    /** Lets the children stop that have stayed for the requests. Their time begins only now. */
+    void endServing(Duration timeout) {
+        if (host.all().stream().anyMatch(child -> !child.leaving())) {
+            allow(timeout);
+        }
+        host.stops.keepChildrenWithoutTarget(false);
+        serving = false;
+        wake.run();
+    }
+
+    private void allow(Duration timeout) {
+        deadline = time.millis() + timeout.toMillis();
+        host.stops.drainsWithin(new DrainTime(deadline, settings.behaviour().methodsUseDrainTime()));
     }
 
     private CompletableFuture<Boolean> begin(Duration timeout) {
@@ -92,10 +151,10 @@ public final class Drain {
                         thread);
     }
 
-    private CompletableFuture<Boolean> handOffChildren(long deadline) {
+    private CompletableFuture<Boolean> handOffChildren() {
         host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 3); // slow children need the rest
         return announce(NodeState.EVICTING)
-                .thenComposeAsync(known -> awaitChildrenGone(deadline), thread)
+                .thenComposeAsync(known -> awaitChildrenGone(), thread)
                 .thenApplyAsync(
                         empty -> {
                             if (!empty) {
@@ -130,7 +189,7 @@ public final class Drain {
                 .whenCompleteAsync((known, failure) -> wake.run(), thread);
     }
 
-    private CompletableFuture<Boolean> giveUpPartitions(boolean wanted, long deadline) {
+    private CompletableFuture<Boolean> giveUpPartitions(boolean wanted) {
         if (!wanted || directory.view().readyNodes().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -172,17 +231,17 @@ public final class Drain {
      * Waits until all children have left. Completes with false when the time is over, or when only children are left
      * that ignore their stop.
      */
-    private CompletableFuture<Boolean> awaitChildrenGone(long deadline) {
+    private CompletableFuture<Boolean> awaitChildrenGone() {
         if (host.count() == 0) {
             return CompletableFuture.completedFuture(true);
         }
-        if (time.millis() >= deadline || host.onlyAbandonedLeft()) {
+        if (!serving && (time.millis() >= deadline || host.onlyAbandonedLeft())) {
             return CompletableFuture.completedFuture(false);
         }
-        if (directory.view().readyNodes().isEmpty()) {
+        if (!serving && directory.view().readyNodes().isEmpty()) {
             threads.control().execute(() -> host.all().forEach(host.stops::stopForShutdown));
         }
-        return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(deadline), thread);
+        return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(), thread);
     }
 
     /**
@@ -202,6 +261,7 @@ public final class Drain {
 
     /** Takes children again after {@link #rest}. Completes when the others know, after a second at the latest. */
     public CompletableFuture<Boolean> takeAgain() {
+        host.stops.drainsWithin(null);
         return CompletableFuture.runAsync(host::acceptNew, threads.control())
                 .thenComposeAsync(accepted -> announce(NodeState.READY), thread);
     }
@@ -211,11 +271,11 @@ public final class Drain {
                 .execute(() -> host.all().forEach(child -> host.stops.release(child.name, 0, null, true, reply -> {})));
     }
 
-    private CompletableFuture<Boolean> stopped(long deadline) {
+    private CompletableFuture<Boolean> stopped(long end) {
         boolean empty = host.count() == 0;
-        return empty || time.millis() >= deadline
+        return empty || time.millis() >= end
                 ? CompletableFuture.completedFuture(empty)
-                : after(STEP_MILLIS).thenComposeAsync(done -> stopped(deadline), thread);
+                : after(STEP_MILLIS).thenComposeAsync(done -> stopped(end), thread);
     }
 
     private CompletableFuture<Boolean> after(long millis) {

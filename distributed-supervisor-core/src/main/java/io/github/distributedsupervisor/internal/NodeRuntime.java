@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal;
 
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -22,15 +21,18 @@ import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,12 @@ final class NodeRuntime {
     private static final long RESTORE_MILLIS = 10_000;
     private static final long TERMINATION_MILLIS = 1_000;
     private static final long LAST_SAVES_MILLIS = 5_000;
+    private static final long LAST_CASTS_MILLIS = 2_000;
     private static final long STEP_MILLIS = 20;
+    /** An application without open requests drains its node before the first save. */
+    private static final long FIRST_SAVE_MILLIS = 100;
+
+    private static final long SAVE_MILLIS = 1_000;
     /** By how much a drain can exceed its timeout. */
     private static final long FAREWELL_MILLIS = 10_000;
 
@@ -59,12 +66,19 @@ final class NodeRuntime {
     private final Settings settings;
     private final ChildHost host;
     private final NodeParts node;
+    final HostList hostList;
     private final Executor changes;
     private final @Nullable RecordConversion conversion;
     private final AtomicBoolean joined = new AtomicBoolean();
     private final AtomicBoolean closed;
     private volatile @Nullable HazelcastEvents hazelcastEvents;
     private volatile boolean drained;
+    /** The drain that has begun while the application still served requests. Guarded by this object. */
+    private @Nullable CompletableFuture<Boolean> earlyDrain;
+    /** The nodes that were ready when that was tried. Guarded by this object. */
+    private final Set<String> successors = new HashSet<>();
+
+    private final AtomicBoolean shutdownBegun = new AtomicBoolean();
 
     /**
      * Attaches the node: it can communicate with the others, but takes no children.
@@ -78,6 +92,7 @@ final class NodeRuntime {
         this.events = events;
         this.settings = context.settings();
         this.host = host;
+        this.hostList = new HostList(settings.nodes(), directory);
         this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
         this.changes = context.threads().ownThread("leave");
         if (types.codec() instanceof DefaultCodec codec) {
@@ -119,10 +134,8 @@ final class NodeRuntime {
             if (!settings.eventsSuppressed()) {
                 hazelcastEvents = new HazelcastEvents(context, node.lost, node.checks::look);
             }
-            boolean takesChildren = takesChildren();
-            if (!takesChildren) {
-                LOG.info("this node takes no children: it is not one of {}", settings.nodes());
-            }
+            boolean takesChildren = hostList.includesThisNode();
+            hostList.report();
             node.merge.listen(context.hazelcast());
             await(
                     node.join(takesChildren),
@@ -139,13 +152,6 @@ final class NodeRuntime {
         }
     }
 
-    private boolean takesChildren() {
-        SupervisorNode local = directory.localNode();
-        return settings.nodes().isEmpty()
-                || settings.nodes().contains(local.name())
-                || settings.nodes().contains(local.address());
-    }
-
     private static void await(CompletableFuture<?> answers, long millis) {
         try {
             answers.get(millis, TimeUnit.MILLISECONDS);
@@ -154,6 +160,66 @@ final class NodeRuntime {
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a step did not finish within {} ms; the next sweep repeats what is needed", millis, e);
         }
+    }
+
+    /** Moves the children away as soon as another node is ready, and saves their states until then. Does not wait. */
+    void beginShutdown() {
+        if (joined.get() && !closed.get() && shutdownBegun.compareAndSet(false, true)) {
+            inBackground(this::leaveEarly);
+            context.threads().after(FIRST_SAVE_MILLIS, this::saveAndLookAgain);
+        }
+    }
+
+    private void saveAndLookAgain() {
+        if (closed.get() || !context.guard().memberRuns()) {
+            return;
+        }
+        context.threads().after(SAVE_MILLIS, this::saveAndLookAgain);
+        if (context.guard().holds()) {
+            host.stops.saveStates();
+        }
+        if (!drained) {
+            inBackground(this::leaveEarly);
+        }
+    }
+
+    private synchronized void leaveEarly() {
+        if (drained || closed.get() || !context.guard().memberRuns() || directory.state() != NodeState.READY) {
+            return;
+        }
+        Set<String> others = directory.view().readyNodes();
+        others.remove(directory.self());
+        boolean first = successors.isEmpty();
+        if (!successors.addAll(others)) {
+            return; // nodes that stop together must not offer their children to each other again and again
+        }
+        if (first) {
+            await(directory.announceTermination("drain", statuses()), TERMINATION_MILLIS);
+        }
+        CompletableFuture<Boolean> begun = node.drain.beginWhileServing(settings.drainTimeout());
+        await(begun, settings.drainTimeout().toMillis() + FAREWELL_MILLIS);
+        if (begun.getNow(false)) {
+            drained = true;
+            earlyDrain = node.drain
+                    .runWhileServing()
+                    .whenCompleteAsync(
+                            (empty, failure) -> {
+                                if (hasLeft()) {
+                                    node.keeper.policy.retire(false);
+                                }
+                            },
+                            Runnable::run);
+        }
+    }
+
+    /** Whether this node has handed off its children for good, and only sends messages. */
+    boolean hasLeft() {
+        return drained && directory.state() == NodeState.ABSENT;
+    }
+
+    /** Adds an action that runs at each sweep, and must not block. */
+    void atEachSweep(Runnable action) {
+        node.loop.atEachSweep(action);
     }
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
@@ -189,7 +255,7 @@ final class NodeRuntime {
 
     /** Handles a request of another node to let this one take children again. */
     private void undrainAsAsked(Consumer<NodeReply> replyTo) {
-        if (!isResting()) {
+        if (!isResting() || shutdownBegun.get()) {
             replyTo.accept(NodeReply.declined(
                     drained
                             ? "it is still moving its children away, or its application is shutting down"
@@ -269,6 +335,12 @@ final class NodeRuntime {
     }
 
     private boolean leave(Duration timeout, boolean withPartitions, String reason) {
+        CompletableFuture<Boolean> early = earlyDrain;
+        if (early != null) {
+            earlyDrain = null;
+            node.drain.endServing(timeout);
+            awaitEnd(early, timeout);
+        }
         if (isResting()) {
             await(node.drain.leave(), FAREWELL_MILLIS);
         }
@@ -287,8 +359,13 @@ final class NodeRuntime {
             context.threads().control().execute(() -> host.all().forEach(host.fencing::stopSilently));
             return false;
         }
-        await(directory.announceTermination(reason, statuses()), TERMINATION_MILLIS);
-        CompletableFuture<Boolean> emptied = drain.get();
+        if (successors.isEmpty()) { // otherwise they were told when the shutdown began
+            await(directory.announceTermination(reason, statuses()), TERMINATION_MILLIS);
+        }
+        return awaitEnd(drain.get(), timeout);
+    }
+
+    private boolean awaitEnd(CompletableFuture<Boolean> emptied, Duration timeout) {
         await(emptied, 2 * timeout.toMillis() + FAREWELL_MILLIS);
         if (!emptied.isDone()) {
             node.drain.stopAll(); // the wait was interrupted
@@ -297,17 +374,20 @@ final class NodeRuntime {
         return !emptied.isCompletedExceptionally() && emptied.getNow(false);
     }
 
-    private void saveRest() {
-        long deadline = Time.SYSTEM.millis() + LAST_SAVES_MILLIS;
-        long unsaved = context.registry().storeReport().unsaved();
+    private static void awaitWhile(BooleanSupplier condition, long millis) {
+        long deadline = Time.SYSTEM.millis() + millis;
         try {
-            while (unsaved > 0 && Time.SYSTEM.millis() < deadline) {
+            while (condition.getAsBoolean() && Time.SYSTEM.millis() < deadline) {
                 Thread.sleep(STEP_MILLIS);
-                unsaved = context.registry().storeReport().unsaved();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void saveRest() {
+        awaitWhile(() -> context.registry().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
+        long unsaved = context.registry().storeReport().unsaved();
         if (unsaved > 0) {
             LOG.error(
                     "the store does not have the last changes of {} children; they are lost if all nodes end before one of them"
@@ -330,11 +410,15 @@ final class NodeRuntime {
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
-    synchronized boolean close() {
+    synchronized boolean close(BooleanSupplier castsAreUnsent) {
         if (closed.get()) {
             return false;
         }
         leave(settings.drainTimeout(), false, "close");
+        host.stops.reportBusyChildren();
+        // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
+        awaitWhile(
+                () -> castsAreUnsent.getAsBoolean() && context.guard().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
         await(node.keeper.policy.retire(true), settings.lease().toMillis());
         closed.set(true);
         HazelcastEvents listening = hazelcastEvents;

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
+import io.github.distributedsupervisor.internal.child.ChildThreads;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Observing;
@@ -30,6 +31,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
@@ -177,13 +179,21 @@ public final class SupervisorAssembly {
                 observing,
                 guard::holds,
                 plan.calls());
+        ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
+        ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         ChildHost host = new ChildHost(new ChildHost.Parts(
                 registry,
                 transport::control,
                 (record, mailbox) -> {
                     InstanceMaker maker =
                             watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));
-                    return new ChildProcess(record.name(), record.incarnation(), mailbox, services, maker);
+                    return new ChildProcess(
+                            record.name(),
+                            record.incarnation(),
+                            mailbox,
+                            services,
+                            maker,
+                            types.isUrgent(record.spec().type()) ? urgent : shared);
                 },
                 events,
                 threads,
@@ -195,7 +205,8 @@ public final class SupervisorAssembly {
                 registry,
                 host,
                 types,
-                guard::isCutOff,
+                // a node that has left needs no lease to ask the coordinators
+                () -> guard.isCutOff() && !Objects.requireNonNull(runtime.get()).hasLeft(),
                 child -> Objects.requireNonNull(supervisor.get()).wake(child));
         Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
         NodeRuntime node = new NodeRuntime(
@@ -206,8 +217,20 @@ public final class SupervisorAssembly {
                 closed);
         watch.attach(node.leaseThread());
         runtime.set(node);
-        Messenger messenger =
-                new Messenger(channels, codec, limits, time, threads.callbacks(), observing, plan.calls());
+        TimeoutCauses causes =
+                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
+        Messenger messenger = new Messenger(
+                channels,
+                codec,
+                limits,
+                time,
+                threads.callbacks(),
+                observing,
+                plan.calls(),
+                causes,
+                settings.behaviour().expireCasts());
+        node.atEachSweep(causes::watchThreads);
+        node.atEachSweep(messenger.droppedCasts::summarize);
         channels.start();
         DefaultSupervisor assembled = new DefaultSupervisor(
                 name,
@@ -220,6 +243,7 @@ public final class SupervisorAssembly {
                         transport,
                         messenger,
                         channels,
+                        causes,
                         events,
                         new PartitionReplicas(hazelcast),
                         recorder,

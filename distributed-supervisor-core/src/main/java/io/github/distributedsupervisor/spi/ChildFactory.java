@@ -47,6 +47,32 @@ public interface ChildFactory {
     default void attach(Child child, ChildMailbox mailbox) {}
 
     /**
+     * Called on the thread of a child right after {@link Child#onStart}. An exception counts as a failed start.
+     *
+     * @param child a child that this factory created
+     */
+    default void started(Child child) {}
+
+    /**
+     * Called once when a {@linkplain #started started} child begins to stop, before its state is captured. Ends
+     * whatever calls the child from other threads. Runs on the thread of the child, or on another one if the child has
+     * ignored its interruption. An exception is logged.
+     *
+     * @param child a child that this factory created
+     */
+    default void stopping(Child child) {}
+
+    /**
+     * Whether these children must not wait for others. Each gets a thread even when all {@code child-threads} are
+     * taken, and they are the first to leave a node. Meant for types with few children, such as jobs. Called once.
+     *
+     * @return false by default
+     */
+    default boolean isUrgent() {
+        return false;
+    }
+
+    /**
      * Whether an unchecked exception came from an interceptor that has refused a message, and not from the child's own
      * code. The caller then gets the exception itself, and the child keeps running. Called on the thread of the child.
      *

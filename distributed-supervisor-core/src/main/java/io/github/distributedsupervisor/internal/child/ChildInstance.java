@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,11 @@ final class ChildInstance {
     private final ChildProcess process;
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
+    /** The child, from its start until its factory is told that it stops. Guarded by this object. */
+    private @Nullable Child active;
+
+    private volatile boolean needsCapture;
+
     private volatile @Nullable CompletableFuture<?> checkpointing;
     /** Null unless the child is durable. */
     private volatile @Nullable DurableAnswers durable;
@@ -83,6 +90,8 @@ final class ChildInstance {
             messages.begin(child());
             child().onStart(context);
             inspectState();
+            activate();
+            needsCapture = durable == null && child instanceof Stateful;
             return null;
         } catch (Throwable e) {
             reportIfFatal(e);
@@ -90,6 +99,54 @@ final class ChildInstance {
             return e;
         } finally {
             current.leave();
+        }
+    }
+
+    private void activate() {
+        ChildFactory factory = maker.factory();
+        if (factory == null) {
+            return;
+        }
+        try {
+            factory.started(child());
+        } catch (RuntimeException e) {
+            stop(StopReason.CRASHED, true); // to release what onStart has acquired
+            throw e;
+        }
+        synchronized (this) {
+            active = child;
+        }
+    }
+
+    /** Lets the factory end what calls the child from other threads. Can be called on any thread, and repeatedly. */
+    void quiesce() {
+        Child stopping;
+        synchronized (this) {
+            stopping = active;
+            active = null;
+        }
+        if (stopping != null) {
+            try {
+                Objects.requireNonNull(maker.factory()).stopping(stopping);
+            } catch (Throwable e) {
+                reportIfFatal(e);
+                LOG.warn("the factory of child '{}' failed to prepare its stop", name, LogText.of(e));
+            }
+        }
+    }
+
+    /** Can be called on any thread. */
+    boolean needsCapture() {
+        return needsCapture;
+    }
+
+    /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
+    void captureAhead(Consumer<byte[]> keep) {
+        try {
+            keep.accept(stateOf((Stateful<?>) child()));
+        } catch (Throwable e) {
+            reportIfFatal(e);
+            LOG.debug("could not capture the state of child '{}' ahead of its stop", name, LogText.of(e));
         }
     }
 
@@ -292,6 +349,7 @@ final class ChildInstance {
     }
 
     void stop(StopReason reason, boolean callOnStop) {
+        quiesce();
         Child stopping = child;
         if (stopping != null && callOnStop) {
             CurrentChild current = CurrentChild.enter(name, List.of());

@@ -7,14 +7,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,7 @@ public final class ChildProcess implements RunningChild {
     private static final AtomicIntegerFieldUpdater<ChildProcess> STEPS =
             AtomicIntegerFieldUpdater.newUpdater(ChildProcess.class, "steps");
     private static final int MESSAGES_PER_TURN = 64;
+    private static final int CAPTURE_WAITS = -1;
     private static final Duration BRUTAL_PATIENCE = Duration.ofMillis(500);
 
     private final String name;
@@ -36,7 +41,8 @@ public final class ChildProcess implements RunningChild {
     private final ChildTimers timers;
     private final ChildInstance instance;
     private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final ChildThreads threads;
+    private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NONE);
     private final Object threadLock = new Object();
     private @Nullable Thread thread;
     private @Nullable CompletableFuture<@Nullable Void> idle;
@@ -44,6 +50,9 @@ public final class ChildProcess implements RunningChild {
     private boolean reportsTurn;
     /** Counts the steps of this child. Never 0. Written only by the thread that runs the child. */
     private volatile int steps = 1;
+
+    /** The step of the last {@link #captureIfChanged}, or {@link #CAPTURE_WAITS}. */
+    private volatile int capturedStep;
 
     private volatile boolean open;
     private volatile boolean over;
@@ -61,7 +70,25 @@ public final class ChildProcess implements RunningChild {
     private final AtomicBoolean startLimited = new AtomicBoolean();
     private volatile Shutdown shutdown = Shutdown.infinity();
 
+    private enum Turn {
+        NONE,
+        WAITS_FOR_THREAD,
+        RUNS
+    }
+
+    /** With the shared threads of the services. */
     public ChildProcess(String name, long incarnation, Mailbox mailbox, ProcessServices services, InstanceMaker maker) {
+        this(name, incarnation, mailbox, services, maker, new ChildThreads(services.executor(), task -> {}, false));
+    }
+
+    public ChildProcess(
+            String name,
+            long incarnation,
+            Mailbox mailbox,
+            ProcessServices services,
+            InstanceMaker maker,
+            ChildThreads threads) {
+        this.threads = threads;
         this.name = name;
         this.incarnation = incarnation;
         this.mailbox = mailbox;
@@ -146,6 +173,7 @@ public final class ChildProcess implements RunningChild {
             StopReason reason, boolean capture, Shutdown limits, @Nullable Duration giveUpAfter) {
         StopOrder stop = new StopOrder(this, reason, capture, limits);
         order(stop);
+        wakeOnReserve();
         if (giveUpAfter != null) {
             canBeGivenUp = stop;
             stop.cancelWhenDone(List.of(after(giveUpAfter, stop::giveUp)));
@@ -165,6 +193,7 @@ public final class ChildProcess implements RunningChild {
     public void hurry() {
         interrupt();
         order(instance.messages()::giveUpAnswers);
+        wakeOnReserve();
     }
 
     Mailbox mailbox() {
@@ -209,6 +238,7 @@ public final class ChildProcess implements RunningChild {
         instance.messages().giveUpAnswers();
         open = false;
         timers.close();
+        instance.quiesce();
         byte[] state = capture ? instance.capture() : null;
         instance.stop(reason, callOnStop);
         finish();
@@ -278,6 +308,58 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
+    public boolean answersInBackground() {
+        return awaitsAnswer() && instance.messages().reentrant();
+    }
+
+    /** How long the oldest open answer has been open. On the thread of the child. */
+    Duration ageOfOpenAnswers() {
+        return instance.messages().ageOfOpenAnswers();
+    }
+
+    @Override
+    public boolean isBusy() {
+        return turn.get() == Turn.RUNS || awaitsAnswer();
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return threads.urgent();
+    }
+
+    @Override
+    public boolean needsCapture() {
+        return instance.needsCapture();
+    }
+
+    @Override
+    public boolean hasCrashed() {
+        return instance.crashed();
+    }
+
+    @Override
+    public void captureIfChanged(Consumer<byte[]> keep) {
+        if (!needsCapture() || capturedStep == steps || capturedStep == CAPTURE_WAITS) {
+            return;
+        }
+        capturedStep = CAPTURE_WAITS;
+        order(() -> {
+            boolean betweenMessages = open && !over && !mustWait() && !instance.endRequested();
+            capturedStep = betweenMessages ? steps : 0;
+            if (betweenMessages) {
+                instance.captureAhead(keep);
+            }
+        });
+        wakeOnReserve();
+    }
+
+    @Override
+    public void follow(Set<String> answers, Shutdown newShutdown) {
+        instance.messages().follow(answers);
+        shutdown = newShutdown;
+    }
+
+    @Override
     public boolean hasTimers() {
         return timers.anyActive();
     }
@@ -300,16 +382,32 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public void wake() {
-        if (scheduled.compareAndSet(false, true)) {
+        if (turn.compareAndSet(Turn.NONE, Turn.WAITS_FOR_THREAD)) {
             try {
-                services.executor().execute(this::turn);
+                threads.usual().execute(this::turn);
             } catch (RejectedExecutionException e) {
-                scheduled.set(false); // the supervisor is closed
+                turn.set(Turn.NONE); // the supervisor is closed
             }
         }
     }
 
+    /** Lets the child stop although other children have taken all threads. */
+    private void wakeOnReserve() {
+        execute(threads.reserve(), this::turn);
+    }
+
+    private static void execute(Executor executor, Runnable task) {
+        try {
+            executor.execute(task);
+        } catch (RejectedExecutionException e) {
+            // the supervisor is closed
+        }
+    }
+
     private void turn() {
+        if (!turn.compareAndSet(Turn.WAITS_FOR_THREAD, Turn.RUNS)) {
+            return; // another thread has taken this turn
+        }
         boolean reports;
         synchronized (threadLock) {
             thread = Thread.currentThread();
@@ -336,7 +434,7 @@ public final class ChildProcess implements RunningChild {
             if (waited != null) {
                 waited.complete(null);
             }
-            scheduled.set(false);
+            turn.set(Turn.NONE);
             if (hasMoreToDo()) {
                 wake();
             }
@@ -462,6 +560,12 @@ public final class ChildProcess implements RunningChild {
         }
     }
 
+    /** Ends a child whose thread does not return. */
+    void abandon() {
+        finish();
+        execute(threads.usual(), instance::quiesce);
+    }
+
     void finish() {
         over = true;
         open = false;
@@ -507,7 +611,7 @@ public final class ChildProcess implements RunningChild {
         };
     }
 
-    private Future<?> after(Duration delay, Runnable action) {
+    Future<?> after(Duration delay, Runnable action) {
         try {
             return services.scheduler().schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {

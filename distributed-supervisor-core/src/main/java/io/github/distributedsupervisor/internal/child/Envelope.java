@@ -65,7 +65,7 @@ public record Envelope(
         INVOKE_CAST;
 
         /** Whether the sender gets the answer of the child. */
-        boolean isAnswered() {
+        public boolean isAnswered() {
             return this == CALL || this == INVOKE;
         }
     }

@@ -1,11 +1,16 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.Thrown;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions to text. Nodes always exchange the text, because the other node may not have the class. */
@@ -43,7 +48,7 @@ public final class FailureText {
                 Instant.ofEpochMilli(epochMillis),
                 incarnation,
                 failure.getClass().getName(),
-                cut(messageOf(failure), LONGEST_KEPT),
+                cut(messageOf(failure), LONGEST_KEPT) + adviceOnWrapper(failure),
                 cut(stackOf(failure), LONGEST_KEPT));
     }
 
@@ -64,16 +69,40 @@ public final class FailureText {
 
     static Reply.Failed reply(Throwable failure, boolean crashed, boolean refused, @Nullable Thrown thrown) {
         return new Reply.Failed(
-                failure.getClass().getName(), messageOf(failure), stackOf(failure), crashed, refused, thrown);
+                failure.getClass().getName(),
+                messageOf(failure) + (crashed ? adviceOnWrapper(failure) : ""),
+                stackOf(failure),
+                crashed,
+                refused,
+                thrown);
     }
 
     /** The end of the log line of a crash: how the exception could be an answer instead. Empty if it cannot. */
     public static String adviceOnCrash(Throwable failure) {
+        Throwable cause = unwrapped(failure);
+        if (cause instanceof ChildInvocationException || cause instanceof ChildCallTimeoutException) {
+            return LogText.of(", because a call failed: " + messageOf(cause) + adviceOnWrapper(cause));
+        }
         return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
                 ? ". If its methods throw this exception to refuse a message, keep the child running with"
                         + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
                         + ".class), or for all types with distributed-supervisor.answers"
                 : "";
+    }
+
+    /** What to do when the answer of another child has ended a method. Empty for other exceptions. */
+    private static String adviceOnWrapper(Throwable failure) {
+        return unwrapped(failure) instanceof ChildInvocationException wrapper && !wrapper.crashed()
+                ? ". That answer arrived inside a ChildInvocationException, to which 'answers' does not apply. Either declare it on the method of child '"
+                        + wrapper.child() + "' (throws " + wrapper.remoteType()
+                        + " in its interface), or catch the ChildInvocationException"
+                : "";
+    }
+
+    private static Throwable unwrapped(Throwable failure) {
+        return failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
     }
 
     private static String cut(String text, int longest) {

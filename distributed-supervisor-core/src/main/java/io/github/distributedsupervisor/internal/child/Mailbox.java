@@ -14,13 +14,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Mailbox {
 
+    /** A call with less time left ends the pause of a reentrant child. */
+    private static final long IMPATIENT_MILLIS = 1_000;
+
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
     private final Map<String, Position> senders = new HashMap<>(2);
     private final int capacity;
     private final SharedSpace.Part space;
-    private Reply.@Nullable Refused sealed;
+    private Door door = Door.OPEN;
+    private Reply.Refused refusal = Reply.Refused.NOT_HERE;
     private volatile @Nullable Delivery takenCall;
     private volatile Runnable consumer = () -> {};
+
+    private enum Door {
+        OPEN,
+        /** The child is about to be handed off. */
+        LEAVING,
+        /** Its hand-off waits for open answers. Messages are refused, unless a caller would run out of time. */
+        PAUSED,
+        /** Its hand-off still waits for open answers, and it handles messages meanwhile. */
+        AJAR,
+        SEALED
+    }
 
     /** The session and sequence number that the next message of a sender must have. */
     private static final class Position {
@@ -48,20 +63,23 @@ public final class Mailbox {
 
     /** Accepts a message, or replies with the reason for a refusal. Never blocks for long. */
     public void offer(Delivery delivery) {
-        Reply refusal = accept(delivery);
-        if (refusal == null) {
+        Reply refused = accept(delivery);
+        if (refused == null) {
             consumer.run();
         } else {
-            delivery.reply(refusal);
+            delivery.reply(refused);
         }
     }
 
     /** Adds a message to the queue, or returns the reason for a refusal. */
     private synchronized @Nullable Reply accept(Delivery delivery) {
-        if (sealed != null) {
-            return sealed;
-        }
         Envelope envelope = delivery.envelope();
+        if (door == Door.PAUSED && envelope.remainingMillis() <= IMPATIENT_MILLIS) {
+            door = Door.AJAR;
+        }
+        if (!isOpen()) {
+            return refusal;
+        }
         if (delivery.task() != null) { // tasks have no sender, and their order is that of their arrival
             return add(delivery) ? null : Reply.Refused.FULL;
         }
@@ -132,7 +150,7 @@ public final class Mailbox {
     }
 
     synchronized boolean isOpen() {
-        return sealed == null;
+        return door == Door.OPEN || door == Door.AJAR;
     }
 
     /** The number of waiting messages. */
@@ -152,19 +170,53 @@ public final class Mailbox {
 
     /** Refuses all waiting and all new messages, so that the senders look for the child on another node. */
     public void seal(@Nullable String betterNode) {
-        Reply.Refused reply = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
-        List<Delivery> refused;
-        synchronized (this) {
-            sealed = reply;
-            refused = List.copyOf(queue);
-            refused.forEach(this::release);
-            queue.clear();
+        close(Door.SEALED, betterNode).run();
+    }
+
+    /** Like {@link #seal}, but a reentrant child may handle more messages while its stop waits for open answers. */
+    public void sealForHandOff(@Nullable String betterNode) {
+        close(Door.LEAVING, betterNode).run();
+    }
+
+    synchronized void beginPause() {
+        if (door == Door.LEAVING) {
+            door = Door.PAUSED;
         }
-        refused.forEach(delivery -> delivery.reply(reply));
+    }
+
+    synchronized void admitAgain() {
+        if (door == Door.PAUSED) {
+            door = Door.AJAR;
+        }
+    }
+
+    /** Seals the mailbox of a child whose stop has waited for open answers. */
+    void endPause() {
+        Runnable replies;
+        synchronized (this) {
+            replies = door == Door.PAUSED || door == Door.AJAR ? close(Door.SEALED, refusal.betterNode()) : () -> {};
+        }
+        replies.run();
+    }
+
+    /** Returns what refuses the waiting messages, which must run without the lock. */
+    private synchronized Runnable close(Door closed, @Nullable String betterNode) {
+        Reply.Refused reply = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
+        door = closed;
+        refusal = reply;
+        List<Delivery> refused = List.copyOf(queue);
+        refused.forEach(this::release);
+        queue.clear();
+        return () -> refused.forEach(delivery -> delivery.reply(reply));
+    }
+
+    /** Whether a waiting call keeps the given child waiting. */
+    public synchronized boolean hasCallFrom(String child) {
+        return queue.stream().anyMatch(delivery -> delivery.envelope().callers().contains(child));
     }
 
     /** Accepts messages again, after a move was cancelled. */
     public synchronized void unseal() {
-        sealed = null;
+        door = Door.OPEN;
     }
 }

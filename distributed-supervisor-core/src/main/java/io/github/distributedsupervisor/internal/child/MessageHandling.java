@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -40,6 +41,7 @@ final class MessageHandling {
     // answer at once
     private Set<Delivery> awaited = Set.of();
     private volatile boolean awaits;
+    private volatile Set<String> answers;
     private MessageTraits traits = MessageTraits.NONE;
     private RunningChild.@Nullable DueRun run;
     /** The last run that threw an exception. */
@@ -52,6 +54,12 @@ final class MessageHandling {
         this.instance = instance;
         this.services = services;
         this.maker = maker;
+        this.answers = maker.answers();
+    }
+
+    /** Replaces the exceptions that the spec lists as answers. Can be called on any thread. */
+    void follow(Set<String> newAnswers) {
+        answers = newAnswers;
     }
 
     /** Reads the annotation of a new child's class, and lets its factory use the mailbox. */
@@ -254,6 +262,14 @@ final class MessageHandling {
         return awaits;
     }
 
+    Duration ageOfOpenAnswers() {
+        long now = services.time().nanos();
+        return Duration.ofNanos(awaited.stream()
+                .mapToLong(open -> now - open.arrivedAtNanos())
+                .max()
+                .orElse(0));
+    }
+
     /** Whether other messages may be handled before an answer is complete. */
     boolean reentrant() {
         return traits.reentrant();
@@ -316,8 +332,7 @@ final class MessageHandling {
         return (e instanceof RuntimeException
                         && !(e instanceof ChildReplyException
                                 || e instanceof UncallableException
-                                || traits.isAnswer(
-                                        e, maker.answers(), services.calls().answers())))
+                                || traits.isAnswer(e, answers, services.calls().answers())))
                 || e instanceof Error;
     }
 }

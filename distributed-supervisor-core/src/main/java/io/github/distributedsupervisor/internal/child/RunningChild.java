@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One incarnation of a child, as its host sees it. */
@@ -87,6 +89,37 @@ public interface RunningChild {
 
     /** Whether the answer to a message is not complete yet. */
     boolean awaitsAnswer();
+
+    /** Whether answers are open, and the child handles other messages meanwhile. Any thread. */
+    default boolean answersInBackground() {
+        return false;
+    }
+
+    /** Whether a method runs or an answer is open, so that a stop would have to wait. Any thread. */
+    default boolean isBusy() {
+        return false;
+    }
+
+    /** Whether the child must not wait for others. */
+    default boolean isUrgent() {
+        return false;
+    }
+
+    /** Whether the child has a state that is lost unless it is captured. Any thread. */
+    default boolean needsCapture() {
+        return false;
+    }
+
+    /** Whether an exception has ended the child, also one that its interruption has caused. Any thread. */
+    default boolean hasCrashed() {
+        return false;
+    }
+
+    /** Captures the state between two messages, if the child has worked since the last such capture. Any thread. */
+    default void captureIfChanged(Consumer<byte[]> keep) {}
+
+    /** Applies those parts of a changed spec that need no new instance. Any thread. */
+    default void follow(Set<String> answers, Shutdown newShutdown) {}
 
     /** Whether a timer is set. */
     boolean hasTimers();

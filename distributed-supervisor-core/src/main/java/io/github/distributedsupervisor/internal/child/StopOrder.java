@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -14,12 +15,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class StopOrder implements Runnable {
 
+    /** An answer that is open for longer, such as that to a long poll, no longer keeps other messages out. */
+    private static final Duration SHORT_ANSWER = Duration.ofSeconds(2);
+
     private final ChildProcess process;
     private final StopReason reason;
     private final boolean capture;
     private final Shutdown shutdown;
     private final CompletableFuture<Stopped> result = new CompletableFuture<>();
     private final AtomicBoolean decided = new AtomicBoolean();
+    /** Used only by the thread that runs the child. */
+    private boolean postponed;
 
     StopOrder(ChildProcess process, StopReason reason, boolean capture, Shutdown shutdown) {
         this.process = process;
@@ -36,11 +42,13 @@ final class StopOrder implements Runnable {
     @Override
     public void run() {
         if (!process.isOver() && process.postpones(this)) {
+            serveWhileWaiting();
             return;
         }
         process.endIfRequested(); // the child may have asked for its end before this stop
         boolean callOnStop = shutdown.mode() != Shutdown.Mode.BRUTAL_KILL;
         if (process.isOver()) {
+            process.mailbox().endPause();
             process.disposeOfAbandoned(reason, callOnStop);
             result.complete(new Stopped(Stopped.End.DONE, null));
             return;
@@ -48,9 +56,24 @@ final class StopOrder implements Runnable {
         if (!decided.compareAndSet(false, true)) {
             return;
         }
+        process.mailbox().endPause();
         limit();
         byte[] state = process.end(reason, capture, callOnStop);
         result.complete(new Stopped(Stopped.End.DONE, state));
+    }
+
+    /**
+     * Lets a reentrant child handle messages while this stop waits for its open answers. New messages first wait for a
+     * moment, so that short answers can end without being followed by others.
+     */
+    private void serveWhileWaiting() {
+        if (postponed || decided.get() || !process.answersInBackground()) {
+            return;
+        }
+        postponed = true;
+        Mailbox mailbox = process.mailbox();
+        mailbox.beginPause();
+        cancelWhenDone(List.of(process.after(SHORT_ANSWER.minus(process.ageOfOpenAnswers()), mailbox::admitAgain)));
     }
 
     /** Returns false when the stop has begun or was given up before. */
@@ -80,7 +103,8 @@ final class StopOrder implements Runnable {
     private void abandon() {
         // the child may already have stopped by itself and been abandoned
         Stopped.End end = process.isOver() ? Stopped.End.DONE : Stopped.End.ABANDONED;
-        process.finish();
+        process.mailbox().endPause();
+        process.abandon();
         result.complete(new Stopped(end, null));
     }
 

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,6 +60,7 @@ public final class ReconcileLoop {
     private final PassReads reads;
     private final AtomicBoolean woken = new AtomicBoolean();
 
+    private final List<Runnable> atEachSweep = new CopyOnWriteArrayList<>();
     private Layout layout = Layout.NONE;
     private boolean sweep;
     private boolean underWay;
@@ -114,6 +116,11 @@ public final class ReconcileLoop {
         this.listener = newListener;
     }
 
+    /** Adds an action that must not block. */
+    public void atEachSweep(Runnable action) {
+        atEachSweep.add(action);
+    }
+
     public void start() {
         thread.scheduleWithFixedDelay(this::sweep, 0, sweepMillis, TimeUnit.MILLISECONDS);
     }
@@ -160,6 +167,7 @@ public final class ReconcileLoop {
         parts.open().answerIfControlHangs();
         directory.repeatAnnouncement();
         parts.host().lookForStuckChildren();
+        atEachSweep.forEach(Runnable::run);
         if (context.guard().holds()) {
             context.registry().checkStore();
             context.threads().control().execute(parts.host()::passivateIdle);

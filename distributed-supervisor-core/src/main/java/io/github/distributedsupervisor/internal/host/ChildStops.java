@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
+import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Records;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Stops children that leave this node: for good, for a hand-off to another node, or to sleep. Control thread only. */
 public final class ChildStops {
 
+    /** A child that is busy for longer does not hold up the hand-offs of others. */
+    private static final long BUSY_MILLIS = 100;
+
     public final HandOffQueue queue;
 
     private final Records records;
@@ -36,6 +41,9 @@ public final class ChildStops {
     private final Time time;
     private final Duration handoffTimeout;
     private final Shutdown afterRun;
+    private final LostStates lostStates;
+    private volatile @Nullable DrainTime drain;
+    private volatile boolean keepsChildrenWithoutTarget;
 
     ChildStops(ChildHost host, ChildHost.Parts parts) {
         this.host = host;
@@ -45,7 +53,41 @@ public final class ChildStops {
         this.time = parts.time();
         this.handoffTimeout = parts.limits().handoffTimeout();
         this.afterRun = Shutdown.timeout(parts.limits().drainTimeout());
-        this.queue = new HandOffQueue(threads);
+        this.queue = new HandOffQueue(threads, name -> {
+            HostedChild child = host.find(name);
+            return child != null && child.process().isUrgent();
+        });
+        this.lostStates = new LostStates(host.events);
+    }
+
+    /** Sets the time of the current drain; null when there is none. Any thread. */
+    public void drainsWithin(@Nullable DrainTime newDrain) {
+        drain = newDrain;
+    }
+
+    /** Sets whether children that no other node can take keep running, although this node is drained. Any thread. */
+    public void keepChildrenWithoutTarget(boolean keep) {
+        keepsChildrenWithoutTarget = keep;
+    }
+
+    /** Saves the changed states of the running children, in case the process is killed before they stop. */
+    public void saveStates() {
+        host.eachChild(child -> {
+            RunningChild process = child.process();
+            if (child.is(HostedChild.Stage.RUNNING)) {
+                process.captureIfChanged(state -> host.onControl(process, current -> {
+                    if (current.is(HostedChild.Stage.RUNNING)
+                            && !Arrays.equals(state, current.record().state())) {
+                        host.change(current, record -> record.checkpointed(state), () -> {});
+                    }
+                }));
+            }
+        });
+    }
+
+    /** Reports the children that have not stopped, because the supervisor closes. Any thread. */
+    public void reportBusyChildren() {
+        host.all().stream().filter(child -> child.process().isBusy()).forEach(lostStates::stillBusy);
     }
 
     /**
@@ -152,6 +194,8 @@ public final class ChildStops {
         HostedChild child = host.find(name);
         if (child == null || (incarnation != 0 && child.record().incarnation() != incarnation)) {
             replyTo.accept(NodeReply.NONE);
+        } else if (target == null && keepsChildrenWithoutTarget) {
+            replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             if (child.leaving()) {
                 replyTo.accept(NodeReply.RETRY);
@@ -190,6 +234,13 @@ public final class ChildStops {
         StopReason reason = target == null ? StopReason.NODE_STOPPING : StopReason.HANDOFF;
         Shutdown limits =
                 insist ? limitsFor(child, target) : child.record().spec().shutdown();
+        if (child.process().isBusy()) {
+            threads.after(BUSY_MILLIS, () -> {
+                if (child.process().isBusy()) {
+                    queue.ended(child.name);
+                }
+            });
+        }
         long ranMillis = time.epochMillis() - child.record().changedAt();
         stop(child, reason, target, limits, insist ? null : () -> replyTo.accept(NodeReply.RETRY), stopped -> {
             if (child.abandoned()) {
@@ -203,13 +254,20 @@ public final class ChildStops {
 
     /**
      * The time limit for the stop of a child. A node that shuts down gives a run of a schedule more time, up to its own
-     * drain timeout. A restart by an operator does not.
+     * drain timeout, and other methods what {@link DrainTime} allows. A restart by an operator does not.
      */
     private Shutdown limitsFor(HostedChild child, @Nullable String target) {
         Shutdown own = child.record().spec().shutdown();
         boolean restarts = target != null && child.record().hostedBy(target);
         boolean shorter = own.mode() == Shutdown.Mode.TIMEOUT && own.timeout().compareTo(afterRun.timeout()) < 0;
-        return child.inRun == child.process() && shorter && !restarts ? afterRun : own;
+        if (restarts) {
+            return own;
+        }
+        if (child.inRun == child.process() && shorter) {
+            return afterRun;
+        }
+        DrainTime current = drain;
+        return current == null ? own : current.limitOf(child.record().spec(), time.millis());
     }
 
     /** Puts children to sleep that have been idle for the time in their spec. */
@@ -252,7 +310,11 @@ public final class ChildStops {
             @Nullable Runnable stays,
             Consumer<Stopped> then) {
         child.leaves();
-        child.mailbox.seal(target);
+        if (reason == StopReason.TERMINATED) {
+            child.mailbox.seal(target);
+        } else {
+            child.mailbox.sealForHandOff(target);
+        }
         child.process()
                 .stop(reason, reason != StopReason.TERMINATED, limits, stays == null ? null : handoffTimeout)
                 .thenAcceptAsync(
@@ -262,6 +324,9 @@ public final class ChildStops {
                                 stays.run();
                             } else {
                                 host.abandoned.report(child, stopped);
+                                if (reason != StopReason.TERMINATED) {
+                                    lostStates.check(child, stopped, limits, drain);
+                                }
                                 host.events.stopped(child, reason);
                                 then.accept(stopped);
                             }

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ public final class ChildTypes {
     private final MessageCodec codec;
     private final SizeLimits limits;
     private final RestartIntensity usual;
+    private final Set<String> urgent = new HashSet<>();
 
     /**
      * @param onDemand by type, the specs of children that start with their first message
@@ -50,6 +52,11 @@ public final class ChildTypes {
         this.codec = codec;
         this.limits = limits;
         this.usual = usual;
+        factories.forEach((type, factory) -> {
+            if (factory.isUrgent()) {
+                urgent.add(type);
+            }
+        });
         onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encodeAhead(type, template.arguments())));
     }
 
@@ -65,6 +72,11 @@ public final class ChildTypes {
     /** The names of the types in alphabetical order, for log messages and exceptions. */
     public Set<String> known() {
         return new TreeSet<>(factories.keySet());
+    }
+
+    /** See {@link ChildFactory#isUrgent}. */
+    public boolean isUrgent(String type) {
+        return urgent.contains(type);
     }
 
     public boolean knows(String type) {

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Lets a leaving node hand off only a few children at a time. The others keep running until it is their turn. A node
@@ -20,12 +21,19 @@ public final class HandOffQueue {
 
     private final ControlThread threads;
     private final Window window;
+    private final Predicate<String> urgent;
     /** How each hand-off under way frees its place. */
     private final Map<String, Runnable> underWay = new HashMap<>();
 
     private boolean limited;
 
     HandOffQueue(ControlThread threads) {
+        this(threads, name -> false);
+    }
+
+    /** @param urgent tells which children go before the others */
+    HandOffQueue(ControlThread threads, Predicate<String> urgent) {
+        this.urgent = urgent;
         this.threads = threads;
         this.window = new Window(threads, () -> limited ? AT_A_TIME : Integer.MAX_VALUE, SLOW_MILLIS);
     }
@@ -57,7 +65,7 @@ public final class HandOffQueue {
             replyTo.accept(NodeReply.RETRY); // another coordinator has asked before
             return;
         }
-        window.add(name, false, ended -> {
+        window.add(name, urgent.test(name), ended -> {
             underWay.put(name, ended);
             handOff.accept(answer);
         });

@@ -73,6 +73,7 @@ public final class HostedChild {
     private @Nullable Runnable missedEnd;
 
     private boolean superseded;
+    private boolean toldLostState;
     /** Whether it ignored its interruption when it was stopped. */
     private volatile boolean abandoned;
     /** Whether it has left this node. A change of its record may still be in progress. */
@@ -196,6 +197,13 @@ public final class HostedChild {
     boolean tellsEnd() {
         boolean first = toldEnd != process;
         toldEnd = process;
+        return first;
+    }
+
+    /** Returns true only the first time. Any thread. */
+    synchronized boolean tellsLostState() {
+        boolean first = !toldLostState;
+        toldLostState = true;
         return first;
     }
 

@@ -11,11 +11,13 @@ import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ final class Channel {
     private static final long FIRST_PAUSE_MILLIS = 2;
     private static final long LONGEST_PAUSE_MILLIS = 100;
     private static final long IDLE_NANOS = 10_000_000_000L;
+    /** A message that was not refused within this time is in the mailbox. */
+    private static final long REFUSAL_NANOS = 1_000_000_000L;
 
     private final String name;
     private final Channels channels;
@@ -58,10 +62,15 @@ final class Channel {
     private long nextSequence;
     private long pauseMillis;
     private long usedNanos;
+    /** Whether the child has taken a message, or was being handed off, since the last check of the deadlines. */
+    private boolean reached;
+    /** When the child was last known to be working through the messages of this channel. */
+    private long reachedNanos;
 
     Channel(String name, Channels channels) {
         this.name = name;
         this.channels = channels;
+        this.reachedNanos = channels.time.nanos();
         this.session = channels.nextSession();
         this.space = channels.capacity().space().part();
     }
@@ -234,7 +243,8 @@ final class Channel {
         pending.sequence = nextSequence++;
         pending.delivered = true;
         underWay.add(pending);
-        Envelope envelope = pending.envelope(name, channels.remainingMillis(pending), channels.self.get(), session);
+        pending.sentNanos = channels.time.nanos();
+        Envelope envelope = pending.envelope(name, channels.self.get(), session);
         try {
             channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> replied(pending, reply));
         } catch (RuntimeException e) {
@@ -269,6 +279,7 @@ final class Channel {
             } else {
                 pauseMillis = 0;
                 full = false;
+                reached = true;
             }
             flush();
         } finally {
@@ -287,6 +298,7 @@ final class Channel {
         }
         if (refusal.betterNode() != null) {
             hint = refusal.betterNode();
+            reached = true;
         } else if (first && refusal.reason() != Reply.Reason.OUT_OF_ORDER) {
             pauseLonger(); // only once for all messages that were sent together
         }
@@ -311,9 +323,15 @@ final class Channel {
         lock.lock();
         try {
             usedNanos = nowNanos; // a tick follows each message, so sending needs no clock for this
-            Pending.takeExpired(waiting.iterator(), nowNanos, expired);
-            Pending.takeExpired(refused.iterator(), nowNanos, expired);
-            Pending.takeExpired(underWay.iterator(), nowNanos, expired);
+            Pending oldest = underWay.peek();
+            if (reached || (oldest != null && nowNanos - oldest.sentNanos > REFUSAL_NANOS)) {
+                reached = false;
+                reachedNanos = nowNanos;
+            }
+            boolean unreachable = nowNanos - reachedNanos >= Pending.CAST_NANOS;
+            Pending.takeExpired(waiting.iterator(), nowNanos, unreachable, expired);
+            Pending.takeExpired(refused.iterator(), nowNanos, unreachable, expired);
+            Pending.takeExpired(underWay.iterator(), nowNanos, false, expired);
             if (!expired.isEmpty()) {
                 flush();
             }
@@ -322,6 +340,19 @@ final class Channel {
         } finally {
             lock.unlock();
             finishLate(expired); // always, because they have been removed from all lists
+        }
+    }
+
+    boolean hasUnsentCasts() {
+        lock.lock();
+        try {
+            long now = channels.time.nanos();
+            return Stream.of(waiting, refused, underWay)
+                    .flatMap(Collection::stream)
+                    .anyMatch(pending -> !pending.kind.isAnswered()
+                            && (!pending.delivered || now - pending.sentNanos < REFUSAL_NANOS));
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -208,8 +208,9 @@ public final class Channels {
         return closed;
     }
 
-    long remainingMillis(Pending pending) {
-        return Math.max(1, (pending.deadlineNanos - time.nanos()) / 1_000_000);
+    /** Whether a cast of this node is not on its way to a mailbox yet. */
+    public boolean hasUnsentCasts() {
+        return channels.values().stream().anyMatch(Channel::hasUnsentCasts);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
-import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
@@ -16,7 +16,7 @@ import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
-import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -40,7 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class Messenger {
 
     private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
-    private static final Duration CAST_PATIENCE = Duration.ofSeconds(30);
 
     private final Channels channels;
     private final MessageCodec codec;
@@ -49,6 +48,9 @@ public final class Messenger {
     private final SizeLimits limits;
     private final @Nullable Observing observing;
     private final CallRules calls;
+    private final TimeoutCauses causes;
+    private final boolean expireCasts;
+    public final LimitedWarnings droppedCasts;
     private final LongAdder lostCasts = new LongAdder();
 
     /** The bytes of the answers that wait for a thread to complete their futures. */
@@ -65,7 +67,12 @@ public final class Messenger {
             Time time,
             Executor callbacks,
             @Nullable Observing observing,
-            CallRules calls) {
+            CallRules calls,
+            TimeoutCauses causes,
+            boolean expireCasts) {
+        this.causes = causes;
+        this.expireCasts = expireCasts;
+        this.droppedCasts = new LimitedWarnings(LOG, time, 20, Duration.ofSeconds(10));
         this.calls = calls;
         this.observing = observing;
         this.channels = channels;
@@ -200,6 +207,7 @@ public final class Messenger {
             answer.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
+        List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
         Pending pending = new Pending(
                 call.kind(),
                 sent,
@@ -210,7 +218,7 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, answer, reply, failure);
+                    complete(call, answer, reply, failure, senders);
                 }));
         send(name, pending, sending);
     }
@@ -258,10 +266,11 @@ public final class Messenger {
             Call call,
             CompletableFuture<@Nullable Object> answer,
             @Nullable Reply reply,
-            @Nullable RuntimeException failure) {
+            @Nullable RuntimeException failure,
+            List<String> senders) {
         try {
             if (failure != null) {
-                answer.completeExceptionally(failure);
+                answer.completeExceptionally(causes.explain(failure, call.name(), senders));
             } else if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
             } else if (reply instanceof Reply.Failed failed) {
@@ -300,7 +309,7 @@ public final class Messenger {
         Payload sent = prepared(name, message);
         Map<String, String> context = contextFor(name);
         MessageObserver.Sending sending = observe(name, kind, sent);
-        long deadline = time.nanos() + CAST_PATIENCE.toNanos();
+        long deadline = time.nanos() + Pending.CAST_NANOS;
         Map<String, String> headers = merged(headersOf(sending), context);
         Pending pending = new Pending(kind, sent, List.of(), deadline, headers, (reply, failure) -> {
             boolean accepted = reply instanceof Reply.Accepted;
@@ -312,19 +321,20 @@ public final class Messenger {
                 callbacks.execute(() -> sending.ended(thrown));
             }
         });
+        pending.lasting = !expireCasts;
         send(name, pending, sending);
     }
 
     private void dropped(String name, @Nullable Reply reply, @Nullable RuntimeException failure) {
         lostCasts.increment();
-        if (failure instanceof InvalidMessageException || reply instanceof Reply.Invalid) {
-            LOG.warn(
-                    "dropped an invalid message to child '{}': {}",
-                    name,
-                    LogText.of(String.valueOf(failure != null ? failure : reply)));
-        } else if (!(failure instanceof ChildNotFoundException)) {
-            LOG.debug("dropped a message to child '{}': {}", name, failure != null ? failure : reply);
-        }
+        RuntimeException cause = failure != null ? failure : failureOf(name, reply);
+        String what = cause instanceof InvalidMessageException
+                ? "dropped an invalid message"
+                : cause instanceof OutcomeUnknownException ? "may have dropped a cast" : "dropped a cast";
+        String why = cause instanceof ChildCallTimeoutException
+                ? "it has waited in the mailbox for 30 s. With distributed-supervisor.defaults=v0.3 or expire-casts=false, a cast in a mailbox does not expire"
+                : cause.getMessage();
+        droppedCasts.warn(what + " to child '" + name + "': " + why);
     }
 
     /** The number of dropped casts and sends. */

@@ -6,12 +6,18 @@ import io.github.distributedsupervisor.internal.child.Reply;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A message of this node that has no result yet. It waits to be sent or for its reply. */
 final class Pending {
+
+    /** How long a cast may take to reach its child. */
+    static final long CAST_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long NEVER_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     final Envelope.Kind kind;
     final Payload payload;
@@ -26,6 +32,10 @@ final class Pending {
 
     /** Its number in the channel's session. Guarded by the channel's lock. */
     long sequence;
+    /** When it was last sent. Guarded by the channel's lock. */
+    long sentNanos;
+    /** Whether it is a cast that expires only while its child cannot be reached. Set before it is sent. */
+    boolean lasting;
 
     Pending(
             Envelope.Kind kind,
@@ -43,7 +53,8 @@ final class Pending {
     }
 
     /** Creates the message to send. */
-    Envelope envelope(String name, long remainingMillis, String sender, long session) {
+    Envelope envelope(String name, String sender, long session) {
+        long remainingMillis = lasting ? NEVER_MILLIS : Math.max(1, (deadlineNanos - sentNanos) / 1_000_000);
         return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, headers);
     }
 
@@ -66,10 +77,10 @@ final class Pending {
     }
 
     /** Moves the messages whose deadline has passed to another list. */
-    static void takeExpired(Iterator<Pending> all, long nowNanos, List<Pending> expired) {
+    static void takeExpired(Iterator<Pending> all, long nowNanos, boolean alsoLasting, List<Pending> expired) {
         while (all.hasNext()) {
             Pending pending = all.next();
-            if (pending.deadlineNanos - nowNanos <= 0) {
+            if (pending.deadlineNanos - nowNanos <= 0 && (alsoLasting || !pending.lasting)) {
                 all.remove();
                 expired.add(pending);
             }

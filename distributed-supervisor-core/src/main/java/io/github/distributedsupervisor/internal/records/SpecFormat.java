@@ -41,7 +41,7 @@ public final class SpecFormat {
         writeText(pin == null ? null : pin.node(), out);
         out.writeBoolean(pin != null && pin.required());
         writeNumber(spec.passivateMillis(), out);
-        writeAll(spec.answers(), WireValues::writeText, out);
+        writeAll(spec.notes().addTo(spec.answers()), WireValues::writeText, out);
         writeAll(spec.runs(), SpecFormat::writeRun, out);
         out.writeBoolean(spec.paused());
     }
@@ -52,7 +52,7 @@ public final class SpecFormat {
 
     static StoredSpec read(Input in) throws IOException {
         boolean hasRuns = in.version() != RecordFormat.EARLIEST;
-        return new StoredSpec(
+        return SpecNotes.separate(new StoredSpec(
                 in.requireText(),
                 in.requireText(),
                 Objects.requireNonNull(in.readBytes()),
@@ -63,7 +63,7 @@ public final class SpecFormat {
                 in.readLong(),
                 Set.copyOf(in.readAll(Input::readExceptionName)),
                 hasRuns ? List.copyOf(in.readAll(SpecFormat::readRun)) : List.of(),
-                hasRuns && in.readBoolean());
+                hasRuns && in.readBoolean()));
     }
 
     private static void writeRun(PlannedRun run, DataOutput out) throws IOException {

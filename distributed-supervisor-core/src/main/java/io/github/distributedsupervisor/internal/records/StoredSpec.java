@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param answers class names of the unchecked exceptions that are answers to the caller and do not crash the child
  * @param runs the planned runs: the next run of each schedule, and the reminders
  * @param paused whether the planned runs are paused
+ * @param notes where the spec comes from, and whether the child is suspended
  */
 public record StoredSpec(
         String type,
@@ -33,9 +34,38 @@ public record StoredSpec(
         long passivateMillis,
         Set<String> answers,
         List<PlannedRun> runs,
-        boolean paused) {
+        boolean paused,
+        SpecNotes notes) {
 
     private static final byte[] NOTHING = {};
+
+    /** Without notes. */
+    public StoredSpec(
+            String type,
+            String name,
+            byte[] arguments,
+            Restart restart,
+            Shutdown shutdown,
+            RestartIntensity intensity,
+            @Nullable NodePin pin,
+            long passivateMillis,
+            Set<String> answers,
+            List<PlannedRun> runs,
+            boolean paused) {
+        this(
+                type,
+                name,
+                arguments,
+                restart,
+                shutdown,
+                intensity,
+                pin,
+                passivateMillis,
+                answers,
+                runs,
+                paused,
+                SpecNotes.NONE);
+    }
 
     /** With the default restart intensity, and without anything that is optional. */
     public StoredSpec(String type, String name, byte[] arguments, Restart restart, Shutdown shutdown) {
@@ -96,7 +126,8 @@ public record StoredSpec(
                 spec.passivateAfter().map(Duration::toMillis).orElse(0L),
                 spec.answers(),
                 runsOf(spec.schedules()),
-                false);
+                false,
+                SpecNotes.of(spec));
     }
 
     private static List<PlannedRun> runsOf(Map<String, Schedule> schedules) {
@@ -119,13 +150,87 @@ public record StoredSpec(
     /** A copy whose arguments have other bytes. */
     public StoredSpec withArguments(byte[] newArguments) {
         return new StoredSpec(
-                type, name, newArguments, restart, shutdown, intensity, pin, passivateMillis, answers, runs, paused);
+                type,
+                name,
+                newArguments,
+                restart,
+                shutdown,
+                intensity,
+                pin,
+                passivateMillis,
+                answers,
+                runs,
+                paused,
+                notes);
     }
 
     /** A copy with another preferred or required node. */
-    StoredSpec pinned(@Nullable NodePin newPin) {
+    public StoredSpec pinned(@Nullable NodePin newPin) {
         return new StoredSpec(
-                type, name, arguments, restart, shutdown, intensity, newPin, passivateMillis, answers, runs, paused);
+                type,
+                name,
+                arguments,
+                restart,
+                shutdown,
+                intensity,
+                newPin,
+                passivateMillis,
+                answers,
+                runs,
+                paused,
+                notes);
+    }
+
+    /** A copy of a new spec that says where it comes from. */
+    public StoredSpec from(SpecNotes.Origin origin) {
+        return with(new SpecNotes(origin, origin.isDeployed() ? pin : null, notes.chosenShutdown(), false));
+    }
+
+    /** A copy whose child must not start, or may start again. */
+    public StoredSpec suspended(boolean suspended) {
+        return with(new SpecNotes(notes.origin(), notes.declaredPin(), notes.chosenShutdown(), suspended));
+    }
+
+    public StoredSpec with(SpecNotes newNotes) {
+        return with(answers, newNotes);
+    }
+
+    StoredSpec with(Set<String> newAnswers, SpecNotes newNotes) {
+        return new StoredSpec(
+                type,
+                name,
+                arguments,
+                restart,
+                shutdown,
+                intensity,
+                pin,
+                passivateMillis,
+                newAnswers,
+                runs,
+                paused,
+                newNotes);
+    }
+
+    /** A copy of a template for one child. */
+    public StoredSpec named(String newName) {
+        return new StoredSpec(
+                type,
+                newName,
+                arguments,
+                restart,
+                shutdown,
+                intensity,
+                pin,
+                passivateMillis,
+                answers,
+                runs,
+                paused,
+                notes);
+    }
+
+    /** Whether the application has said how long the stop of this child may take. */
+    public boolean hasOwnShutdown() {
+        return notes.chosenShutdown() || !SpecNotes.isDefault(shutdown);
     }
 
     /** A copy with other planned runs. */
@@ -140,7 +245,18 @@ public record StoredSpec(
 
     private StoredSpec planned(List<PlannedRun> newRuns, boolean newPaused) {
         return new StoredSpec(
-                type, name, arguments, restart, shutdown, intensity, pin, passivateMillis, answers, newRuns, newPaused);
+                type,
+                name,
+                arguments,
+                restart,
+                shutdown,
+                intensity,
+                pin,
+                passivateMillis,
+                answers,
+                newRuns,
+                newPaused,
+                notes);
     }
 
     /** A copy with one more planned run. It replaces the schedule or reminder with the same name, if there is one. */

@@ -70,6 +70,11 @@ public final class ElasticExecutor implements Executor {
         }
     }
 
+    /** Whether tasks wait because the limit is reached. */
+    public boolean isExhausted() {
+        return running.get() >= limit && !tasks.isEmpty();
+    }
+
     @Override
     public void execute(Runnable task) {
         if (threads.isShutdown()) {

@@ -43,11 +43,15 @@ public final class ThreadPools implements Threads {
     private static final Duration IDLE_CHILD_THREAD = Duration.ofSeconds(60);
     // far fewer are used at the same time; the others replace threads whose call never returns
     private static final int STORE_THREADS = 64;
+    private static final int RESERVE_THREADS = 16;
 
     private final String prefix;
     private final ExecutorService control;
     private final Executor children;
     private final Runnable endChildren;
+    private final BooleanSupplier childrenWait;
+    private final ElasticExecutor urgent;
+    private final ElasticExecutor reserve;
     private final ForkJoinPool callbacks;
     private final ThreadPoolExecutor store;
     private final ScheduledThreadPoolExecutor scheduler;
@@ -70,17 +74,21 @@ public final class ThreadPools implements Threads {
     public ThreadPools(String supervisor, int childThreads, boolean virtual, ClassLoader classLoader) {
         this.prefix = "supervisor-" + supervisor + "-";
         this.control = Executors.newSingleThreadExecutor(named("control"));
+        ThreadFactory ofChildren = childThreads(classLoader);
+        this.urgent = new ElasticExecutor(Integer.MAX_VALUE, IDLE_CHILD_THREAD, ofChildren);
+        this.reserve = new ElasticExecutor(RESERVE_THREADS, IDLE, ofChildren);
         ExecutorService virtualThreads = virtual
                 ? VirtualThreads.executor(prefix + "child-", classLoader).orElse(null)
                 : null;
         if (virtualThreads != null) {
             this.children = virtualThreads;
             this.endChildren = virtualThreads::shutdownNow;
+            this.childrenWait = () -> false;
         } else {
-            ElasticExecutor platformThreads =
-                    new ElasticExecutor(childThreads, IDLE_CHILD_THREAD, childThreads(classLoader));
+            ElasticExecutor platformThreads = new ElasticExecutor(childThreads, IDLE_CHILD_THREAD, ofChildren);
             this.children = platformThreads;
             this.endChildren = platformThreads::close;
+            this.childrenWait = platformThreads::isExhausted;
         }
         this.callbacks = callbacks(classLoader);
         this.store = new ThreadPoolExecutor(
@@ -191,6 +199,25 @@ public final class ThreadPools implements Threads {
         return children;
     }
 
+    /** Runs the children that must not wait for a thread. */
+    public Executor urgentChildren() {
+        return children instanceof ElasticExecutor ? urgent : children;
+    }
+
+    /** Runs a task if children wait for a thread now, and drops it otherwise. */
+    public Executor reserve() {
+        return task -> {
+            if (childrenWait()) {
+                reserve.execute(task);
+            }
+        };
+    }
+
+    /** Whether children have work, but all their threads are taken. */
+    public boolean childrenWait() {
+        return childrenWait.getAsBoolean();
+    }
+
     /**
      * Completes the futures of callers. Never drops a task: when it is closed or no thread can be created, the calling
      * thread runs the task itself.
@@ -276,6 +303,8 @@ public final class ThreadPools implements Threads {
         placement.shutdownNow();
         control.shutdown();
         endChildren.run();
+        urgent.close();
+        reserve.close();
         callbacks.shutdown();
         store.shutdown();
         if (store.getActiveCount() > 0) { // not at once, because an interruption can close an embedded database

@@ -2,16 +2,23 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 
 /**
- * Lets this node accept children when all beans exist, before the web server accepts requests. At shutdown, moves the
- * children away after the web server has finished its last request. Hazelcast is shut down later, when the beans are
- * destroyed.
+ * Lets this node accept children when all beans exist, before the web server accepts requests. When the context
+ * begins to close, the children move to other nodes. Those that cannot move stop after the web server has finished its
+ * last request. Hazelcast is shut down later, when the beans are destroyed.
  */
-final class SupervisorLifecycle implements SmartLifecycle {
+final class SupervisorLifecycle
+        implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered {
 
     /** Starts before the web server and stops after it. The task executors stop later. The package once has a copy. */
     static final int PHASE = DEFAULT_PHASE - 4096;
@@ -21,6 +28,7 @@ final class SupervisorLifecycle implements SmartLifecycle {
     private final SupervisorFactory factory;
     private List<RunningSupervisor> supervisors = List.of();
     private volatile boolean running;
+    private @Nullable ApplicationContext context;
 
     SupervisorLifecycle(SupervisorFactory factory) {
         this.factory = factory;
@@ -34,6 +42,30 @@ final class SupervisorLifecycle implements SmartLifecycle {
         factory.logStartedSupervisors();
         supervisors.forEach(each -> each.declaredChildren().start());
         running = true;
+    }
+
+    @Override
+    public void setApplicationContext(ApplicationContext newContext) {
+        context = newContext;
+    }
+
+    /** The web server may wait for an open request until the platform kills the process. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        if (running && event.getApplicationContext() == context) {
+            supervisors.forEach(each -> each.declaredChildren().stop());
+            supervisors.forEach(each -> each.supervisor().beginShutdown());
+        }
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
     }
 
     @Override

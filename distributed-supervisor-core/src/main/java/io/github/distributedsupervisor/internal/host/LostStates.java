@@ -1,0 +1,63 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the log and the listeners that a child has stopped without its state, and which setting prevents that. */
+final class LostStates {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LostStates.class);
+
+    private static final String OWN_LIMIT =
+            "the shutdown of its spec (ChildSpec.shutdown, or shutdown-timeout of a declared child)";
+    private static final String DRAIN_LIMIT = "distributed-supervisor.drain-timeout";
+
+    private final ChildEvents events;
+
+    LostStates(ChildEvents events) {
+        this.events = events;
+    }
+
+    /**
+     * Reports a stop that should have captured a state.
+     *
+     * @param limits the time that the stop had
+     * @param drain null unless this node is being drained
+     */
+    void check(HostedChild child, RunningChild.Stopped stopped, Shutdown limits, @Nullable DrainTime drain) {
+        RunningChild process = child.process();
+        if (stopped.state() != null || !(child.abandoned() || process.hasCrashed())) {
+            return;
+        }
+        if (process.ownEnd() == StopReason.CRASHED) {
+            report(child, "it crashed while it was being stopped. @Durable saves the state after each message");
+            return;
+        }
+        StoredSpec spec = child.record().spec();
+        boolean follows = drain != null && !spec.hasOwnShutdown();
+        String remedy = "Raise " + OWN_LIMIT;
+        if (!limits.equals(spec.shutdown()) || (follows && drain.forMethods())) {
+            remedy = "Raise " + DRAIN_LIMIT;
+        } else if (follows) {
+            remedy += ", or set distributed-supervisor.defaults=v0.3, with which a method may use " + DRAIN_LIMIT;
+        }
+        report(child, "it was still busy after " + limits.timeout().toMillis() + " ms, and was interrupted. " + remedy);
+    }
+
+    /** Reports a child that has not stopped although the supervisor closes. Any thread. */
+    void stillBusy(HostedChild child) {
+        report(child, "it is still busy, and its node shuts down. Raise " + DRAIN_LIMIT);
+    }
+
+    private void report(HostedChild child, String why) {
+        if (child.process().needsCapture() && child.tellsLostState()) {
+            LOG.warn("child '{}' loses the changes of its state since it was last saved: {}", child.name, why);
+            events.stateNotCaptured(child, why);
+        }
+    }
+}

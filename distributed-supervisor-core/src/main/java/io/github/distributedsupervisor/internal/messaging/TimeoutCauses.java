@@ -1,0 +1,118 @@
+package io.github.distributedsupervisor.internal.messaging;
+
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out why a request may have run out of time, from what this node can see. Any thread. */
+public final class TimeoutCauses {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TimeoutCauses.class);
+    private static final long WARN_MILLIS = 60_000;
+
+    private final Host host;
+    private final BooleanSupplier childrenWait;
+    private final Supplier<@Nullable String> whyNoHost;
+    private final String threadsTaken;
+    private final Time time;
+    private boolean waitedAtLastSweep;
+    private long warnedMillis = Long.MIN_VALUE / 2;
+
+    /**
+     * Creates the diagnosis for one node.
+     *
+     * @param childrenWait tells whether children of this node wait for a thread
+     * @param whyNoHost returns null unless the settings let no node run children
+     */
+    public TimeoutCauses(
+            Host host,
+            int childThreads,
+            BooleanSupplier childrenWait,
+            Supplier<@Nullable String> whyNoHost,
+            Time time) {
+        this.host = host;
+        this.childrenWait = childrenWait;
+        this.whyNoHost = whyNoHost;
+        this.time = time;
+        this.threadsTaken = "all " + childThreads
+                + " distributed-supervisor.child-threads of this node are taken, so that idle children neither start nor answer. Raise that setting, use virtual threads, or let methods that wait return a CompletableFuture";
+    }
+
+    /** Warns when children have waited for a thread at two sweeps in a row. */
+    public synchronized void watchThreads() {
+        boolean wait = childrenWait.getAsBoolean();
+        if (wait && waitedAtLastSweep) {
+            warnOfThreads();
+        }
+        waitedAtLastSweep = wait;
+    }
+
+    private synchronized void warnOfThreads() {
+        if (time.millis() - warnedMillis >= WARN_MILLIS) {
+            warnedMillis = time.millis();
+            LOG.warn("{}", threadsTaken);
+        }
+    }
+
+    /** Null unless the settings let no node run children. */
+    public @Nullable String whyNoHost() {
+        return whyNoHost.get();
+    }
+
+    /** A sentence about the threads of a child's node, to be appended to a message; empty when they are not the cause. */
+    public String ofThreads(String child) {
+        if (host.find(child) == null) {
+            return ". If the child is not busy, its node may have run out of distributed-supervisor.child-threads, which the log of that node would say";
+        }
+        if (!childrenWait.getAsBoolean()) {
+            return "";
+        }
+        warnOfThreads();
+        return ". Note that " + threadsTaken;
+    }
+
+    /**
+     * Adds the likely cause to the failure of a message.
+     *
+     * @param callers the children that wait for the answer, the sender last
+     */
+    RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
+        if (failure instanceof ChildCallTimeoutException) {
+            return new ChildCallTimeoutException(failure.getMessage() + ofCallers(child, callers) + ofThreads(child));
+        }
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof ChildUnavailableException) {
+            String noHost = whyNoHost();
+            if (noHost != null) {
+                return new ChildUnavailableException(message + ". No child can start: " + noHost);
+            }
+            if (message.contains(Whereabouts.Found.ON_ITS_WAY.delay())) {
+                return new ChildUnavailableException(message + ofThreads(child));
+            }
+        }
+        return failure;
+    }
+
+    private String ofCallers(String child, List<String> callers) {
+        if (callers.isEmpty()) {
+            return "";
+        }
+        String sender = callers.get(callers.size() - 1);
+        HostedChild hosted = host.find(sender);
+        String cause = hosted != null && hosted.mailbox.hasCallFrom(child)
+                ? ". The children '" + sender + "' and '" + child
+                        + "' wait for each other, because each has called the other"
+                : ". The caller is child '" + sender + "'. If '" + child
+                        + "' calls it at the same time, directly or through others, they wait for each other";
+        return cause
+                + ". To avoid that, let a bean or a third child call one after the other, or make one of the calls a @Cast";
+    }
+}

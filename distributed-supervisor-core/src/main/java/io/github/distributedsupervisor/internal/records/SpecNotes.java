@@ -1,0 +1,102 @@
+package io.github.distributedsupervisor.internal.records;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.Shutdown;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a record says about its spec, beyond the settings of the child.
+ *
+ * <p>The notes are stored among the names of the spec's exceptions, as texts that cannot name a class. Every release
+ * reads these names and writes them back unchanged. So the notes need no new format, survive a visit to an older node,
+ * and do not prevent a rollback.
+ *
+ * @param origin where the spec comes from
+ * @param declaredPin the node in the declaration or template. The child's own pin differs after an operator's move
+ * @param chosenShutdown whether the shutdown was set explicitly, although it equals the default
+ * @param suspended whether the child must not start, because its declaration was removed
+ */
+public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean chosenShutdown, boolean suspended) {
+
+    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false);
+
+    private static final String MARK = ";";
+    private static final String CHOSEN_SHUTDOWN = ";shutdown";
+    private static final String SUSPENDED = ";suspended";
+    private static final String PREFERRED = ";preferred=";
+    private static final String REQUIRED = ";required=";
+
+    /** Stored by name. */
+    public enum Origin {
+        /** An earlier release has started the child, or no declaration or template applied to its name. */
+        UNKNOWN,
+        /** A caller has given a spec that differs from the template for this name. */
+        CALLER,
+        TEMPLATE,
+        DECLARATION;
+
+        /** Whether the spec is part of the application, so that it can change with a deployment. */
+        public boolean isDeployed() {
+            return this == TEMPLATE || this == DECLARATION;
+        }
+    }
+
+    static SpecNotes of(ChildSpec spec) {
+        return spec.hasOwnShutdown() && isDefault(spec.shutdown())
+                ? new SpecNotes(Origin.UNKNOWN, null, true, false)
+                : NONE;
+    }
+
+    static boolean isDefault(Shutdown shutdown) {
+        return shutdown.equals(Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT));
+    }
+
+    Collection<String> addTo(Set<String> answers) {
+        if (equals(NONE)) {
+            return answers;
+        }
+        List<String> texts = new ArrayList<>(answers);
+        if (origin != Origin.UNKNOWN) {
+            texts.add(MARK + origin.name());
+        }
+        if (declaredPin != null) {
+            texts.add((declaredPin.required() ? REQUIRED : PREFERRED) + declaredPin.node());
+        }
+        if (chosenShutdown) {
+            texts.add(CHOSEN_SHUTDOWN);
+        }
+        if (suspended) {
+            texts.add(SUSPENDED);
+        }
+        return texts;
+    }
+
+    /** Moves the notes out of the answers of a spec that was just read. */
+    static StoredSpec separate(StoredSpec read) {
+        if (read.answers().isEmpty()) {
+            return read;
+        }
+        Set<String> answers = new HashSet<>(read.answers());
+        Origin origin = Origin.UNKNOWN;
+        for (Origin each : Origin.values()) {
+            if (answers.remove(MARK + each.name())) {
+                origin = each;
+            }
+        }
+        NodePin pin = null;
+        for (String text : read.answers()) {
+            if (text.startsWith(PREFERRED) || text.startsWith(REQUIRED)) {
+                pin = new NodePin(text.substring(text.indexOf('=') + 1), text.startsWith(REQUIRED));
+                answers.remove(text);
+            }
+        }
+        SpecNotes notes = new SpecNotes(origin, pin, answers.remove(CHOSEN_SHUTDOWN), answers.remove(SUSPENDED));
+        return read.with(Set.copyOf(answers), WireValues.shared(NONE, notes));
+    }
+}
