@@ -377,6 +377,14 @@
         <module>kotlin-tests</module>
       </modules>
     </profile>
+    <!-- Listeners with real message brokers: .ci/full brokers -->
+    <profile>
+      <id>brokers</id>
+      <modules>
+        <module>broker-tests</module>
+      </modules>
+    </profile>
+
     <!-- Applications with other libraries and other versions of Spring Boot. Its pom.xml has the commands. -->
     <profile>
       <id>compatibility</id>

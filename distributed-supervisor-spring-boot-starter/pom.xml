@@ -105,6 +105,22 @@
       <artifactId>context-propagation</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: listeners of message brokers, on children and with @OncePerCluster. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Optional: the store, where the application has a DataSource. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
