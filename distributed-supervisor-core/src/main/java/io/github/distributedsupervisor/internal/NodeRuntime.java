@@ -166,7 +166,7 @@ final class NodeRuntime {
     void beginShutdown() {
         if (joined.get() && !closed.get() && shutdownBegun.compareAndSet(false, true)) {
             inBackground(this::leaveEarly);
-            context.threads().after(FIRST_SAVE_MILLIS, this::saveAndLookAgain);
+            context.threads().control().after(FIRST_SAVE_MILLIS, this::saveAndLookAgain);
         }
     }
 
@@ -174,7 +174,7 @@ final class NodeRuntime {
         if (closed.get() || !context.guard().memberRuns()) {
             return;
         }
-        context.threads().after(SAVE_MILLIS, this::saveAndLookAgain);
+        context.threads().control().after(SAVE_MILLIS, this::saveAndLookAgain);
         if (context.guard().holds()) {
             host.stops.saveStates();
         }

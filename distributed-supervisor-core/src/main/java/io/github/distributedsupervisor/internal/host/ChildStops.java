@@ -223,7 +223,7 @@ public final class ChildStops {
                 release(child.name, 0, target, false, replyTo);
             }
         });
-        threads.after(handoffTimeout.toMillis(), () -> {
+        threads.control().after(handoffTimeout.toMillis(), () -> {
             if (answered.compareAndSet(false, true)) {
                 replyTo.accept(NodeReply.RETRY);
             }
@@ -235,7 +235,7 @@ public final class ChildStops {
         Shutdown limits =
                 insist ? limitsFor(child, target) : child.record().spec().shutdown();
         if (child.process().isBusy()) {
-            threads.after(BUSY_MILLIS, () -> {
+            threads.control().after(BUSY_MILLIS, () -> {
                 if (child.process().isBusy()) {
                     queue.ended(child.name);
                 }
