@@ -16,7 +16,10 @@ public enum ChildStatus {
     MOVING,
     /** Its node died, and another node is about to start it; messages wait. */
     FAILING_OVER,
-    /** It waits for its required node, or for a node that can run its type; messages wait. */
+    /**
+     * It waits for its required node, or for a node that can run its type; messages wait. Or it was stopped because no
+     * node declares it any more; messages are refused.
+     */
     WAITING,
     /**
      * It does not run, and messages are refused. The reason is one of these: it needed more restarts than its {@link

@@ -195,6 +195,22 @@ public interface DistributedSupervisor extends AutoCloseable {
     boolean terminateChild(ChildId id);
 
     /**
+     * Gives an existing child another spec. It keeps its name, its state and its reminders, and unchanged schedules keep
+     * their times. It is restarted only if its type or its arguments change: then it stops after its current message,
+     * and this method waits until it has started again. A child that sleeps or is quarantined stays so.
+     *
+     * @param spec the whole new spec, with the name of the child
+     * @return a reference to the child
+     * @throws ChildNotFoundException when there is no such child
+     * @throws ChildStartException when no node knows the type, or the child fails to start with the new spec
+     * @throws ChildUnavailableException when this was not done in time; it may still happen
+     * @throws IllegalArgumentException when the spec has no name, or contradicts a declaration that is applied
+     */
+    default ChildRef update(ChildSpec spec) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot update children");
+    }
+
+    /**
      * Lets a quarantined child start again, and resets its count of restarts. Does not wait for the start. Call this
      * when the cause of the failures is fixed.
      *

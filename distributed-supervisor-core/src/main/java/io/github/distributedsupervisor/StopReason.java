@@ -4,7 +4,7 @@ package io.github.distributedsupervisor;
 public enum StopReason {
     /** {@link DistributedSupervisor#terminateChild} was called. The name is free afterwards. */
     TERMINATED,
-    /** The child moves to another node, or an operator restarts it. Its state has been captured. */
+    /** The child moves to another node, or is restarted by an operator or an update. Its state has been captured. */
     HANDOFF,
     /** This node shuts down, and no other node can run the child now. */
     NODE_STOPPING,
@@ -14,7 +14,7 @@ public enum StopReason {
     CRASHED,
     /**
      * The child was idle for the time given by {@link ChildSpec#passivateAfter(java.time.Duration)}; the next message
-     * starts it again.
+     * starts it again. Or its declaration was removed. In both cases its state is kept.
      */
     PASSIVATED,
     /** Another instance of the child has replaced this one. */

@@ -9,9 +9,12 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
 import io.github.distributedsupervisor.internal.coordinator.ProcessLoad;
+import io.github.distributedsupervisor.internal.declarations.DeclarationReplies;
+import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -29,10 +32,12 @@ import io.github.distributedsupervisor.operations.LossForecast;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -62,6 +68,7 @@ final class DefaultOperations implements SupervisorOperations {
     private final Forecasts forecasts;
     private final CoordinatorClient coordinators;
     private final Settings settings;
+    final ChildUpdater updater;
 
     DefaultOperations(
             DefaultSupervisor.Parts parts,
@@ -73,6 +80,7 @@ final class DefaultOperations implements SupervisorOperations {
         this.forecasts = new Forecasts(parts.directory(), parts.replicas());
         this.coordinators = coordinators;
         this.settings = settings;
+        this.updater = new ChildUpdater(parts, this, coordinators, settings);
     }
 
     @Override
@@ -247,7 +255,36 @@ final class DefaultOperations implements SupervisorOperations {
         return events;
     }
 
+    @Override
+    public List<SpecDifference> differences() {
+        Map<String, SpecDifference> byName = new TreeMap<>();
+        for (NodeReply reply : gather(new Query.Differences(), parts.directory().nodes(), new ArrayList<>())
+                .values()) {
+            DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
+        }
+        return byName.values().stream().limit(DeclarationWatch.MOST_LISTED).toList();
+    }
+
     // ---- actions
+
+    @Override
+    public void declare(Collection<ChildSpec> specs) {
+        if (parts.node().hasJoined()) {
+            throw new IllegalStateException(
+                    "declare children before the node joins: build it with joinLater(), and then call join()");
+        }
+        parts.types().declare(specs);
+    }
+
+    @Override
+    public boolean applyDeclaration(String name) {
+        StoredSpec spec = parts.types().declarations(true).of(ChildSpec.checkName(name));
+        if (spec == null && record(name).isPresent()) {
+            throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
+                    + parts.directory().localNode().name() + "' has no declaration or template for it");
+        }
+        return spec != null && updater.update(spec);
+    }
 
     @Override
     public boolean restart(String name) {

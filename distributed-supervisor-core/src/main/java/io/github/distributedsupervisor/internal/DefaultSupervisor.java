@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -99,6 +100,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
         this.operations = new DefaultOperations(parts, descriptions, coordinators, settings);
+        parts.node().declarations.sendsUpdatesBy(request -> coordinators.ask(request, settings.startTimeout()));
     }
 
     @Override
@@ -165,6 +167,19 @@ final class DefaultSupervisor implements DistributedSupervisor {
      */
     CompletableFuture<NodeReply> wake(String child) {
         return coordinators.ask(new ChildRequest.Wake(child, parts.types().onDemand(child)), settings.startTimeout());
+    }
+
+    @Override
+    public ChildRef update(ChildSpec spec) {
+        String child = spec.name()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("the spec needs the name of the child to update: " + spec));
+        requireNodes();
+        if (!operations.updater.update(parts.types().stored(spec, child))) {
+            throw new ChildNotFoundException(
+                    "there is no child '" + child + "' to update; start it with startChild or getOrStart");
+        }
+        return ref(child);
     }
 
     @Override

@@ -8,9 +8,12 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
+import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -22,6 +25,7 @@ import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +72,7 @@ final class NodeRuntime {
     private final ChildHost host;
     private final NodeParts node;
     final HostList hostList;
+    final DeclarationWatch declarations;
     private final Executor changes;
     private final @Nullable RecordConversion conversion;
     private final AtomicBoolean joined = new AtomicBoolean();
@@ -98,11 +104,27 @@ final class NodeRuntime {
         if (types.codec() instanceof DefaultCodec codec) {
             codec.writesNewestWhen(directory::allReadNewestFormat);
             this.conversion = new RecordConversion(context, host, codec);
-            node.loop.showsRecordsTo(conversion::see);
+
         } else {
             this.conversion = null;
         }
+        this.declarations = new DeclarationWatch(context, types, new SameArguments(types.codec()));
+        node.loop.showsRecordsTo(this::see);
+        node.loop.atEachSweep(declarations::sweep);
+        node.queries.answersAboutDeclarationsBy(declarations::answer);
+        host.updates.checkStartsWith(declarations::beforeStart);
         await(node.attach(), JOIN_MILLIS);
+    }
+
+    private void see(Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
+        if (conversion != null) {
+            conversion.see(compared, coordinated, hosted);
+        }
+        declarations.see(Stream.concat(coordinated.stream(), hosted.stream()).toList());
+    }
+
+    boolean hasJoined() {
+        return joined.get();
     }
 
     int unconvertedRecords() {
@@ -136,6 +158,7 @@ final class NodeRuntime {
             }
             boolean takesChildren = hostList.includesThisNode();
             hostList.report();
+            declarations.begin();
             node.merge.listen(context.hazelcast());
             await(
                     node.join(takesChildren),
@@ -204,6 +227,7 @@ final class NodeRuntime {
                     .runWhileServing()
                     .whenCompleteAsync(
                             (empty, failure) -> {
+                                declarations.end();
                                 if (hasLeft()) {
                                     node.keeper.policy.retire(false);
                                 }
@@ -225,6 +249,7 @@ final class NodeRuntime {
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
     synchronized boolean drain(Duration timeout) {
         boolean emptied = leave(timeout, true, "drain");
+        declarations.end();
         node.keeper.policy.retire(false);
         return emptied;
     }

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.spi.ChildStore;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -241,5 +242,37 @@ public interface SupervisorOperations {
      */
     default Optional<NodeRole> role() {
         return Optional.empty();
+    }
+
+    /**
+     * Says which children the application on this node declares, so that existing children can be compared with them.
+     * Does not start them. The starter calls this for its beans and properties.
+     *
+     * @param specs all declared children, each with its name
+     * @throws IllegalStateException after {@link DistributedSupervisor#join}, because until then the node would count
+     *     as one that declares nothing
+     */
+    default void declare(Collection<ChildSpec> specs) {}
+
+    /**
+     * Lists the children that differ from their declaration or template, or are no longer declared. Nodes that do not
+     * answer in time are left out.
+     *
+     * @return the first 200 by name
+     */
+    default List<SpecDifference> differences() {
+        return List.of();
+    }
+
+    /**
+     * {@linkplain DistributedSupervisor#update Updates} a child to its declaration on this node, or else to the template
+     * of its on-demand type.
+     *
+     * @param name the name of the child
+     * @return false when there is no such child
+     * @throws NodeUnavailableException when this node has neither for that child
+     */
+    default boolean applyDeclaration(String name) {
+        return false;
     }
 }

@@ -73,6 +73,11 @@ final class ChildInstance {
         }
     }
 
+    /** False before the start was ordered. */
+    boolean hasOwner() {
+        return owner != null;
+    }
+
     ProcessOwner owner() {
         return Objects.requireNonNull(owner);
     }

@@ -153,7 +153,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public void limitStart() {
-        if (!starting.isOver() && startLimited.compareAndSet(false, true)) {
+        if (instance.hasOwner() && !starting.isOver() && startLimited.compareAndSet(false, true)) {
             starting.limit(shutdown, () -> {
                 finish();
                 instance.reportStartAbandoned();

@@ -27,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,7 @@ public final class ChildQueries {
     private final ChildDifferences childDifferences;
     private final ProcessLoad load = new ProcessLoad();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private volatile Function<Query, NodeReply> declarations = query -> NodeReply.NONE;
 
     public ChildQueries(NodeContext context, Host host, ChildTypes types, ChildDifferences childDifferences) {
         this.context = context;
@@ -99,6 +101,10 @@ public final class ChildQueries {
         }
     }
 
+    public void answersAboutDeclarationsBy(Function<Query, NodeReply> answers) {
+        declarations = answers;
+    }
+
     /** Answers on the threads for queries. */
     void handle(Query request, Consumer<NodeReply> replyTo) {
         answerOn(context.threads().queries(), () -> answerTo(request), replyTo);
@@ -112,6 +118,8 @@ public final class ChildQueries {
                 return NodeReply.collected(encode(host.catalog().counts()), load.next());
             } else if (request instanceof Query.IfLost) {
                 return ifLost();
+            } else if (request instanceof Query.Declared || request instanceof Query.Differences) {
+                return declarations.apply(request);
             } else {
                 return inspect(((Query.Inspect) request).name());
             }

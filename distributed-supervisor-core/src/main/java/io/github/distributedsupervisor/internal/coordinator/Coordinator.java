@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -374,7 +375,13 @@ public final class Coordinator {
      */
     void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
         read(name, replyTo, record -> {
-            if (record != null && record.phase() == Phase.PASSIVE) {
+            if (record != null
+                    && known != null
+                    && record.spec().notes().suspended()
+                    && record.phase() == Phase.RELEASED) {
+                // without its declaration, it is an ordinary child of its on-demand type
+                resume(record, SpecChanges.merge(record.spec(), known, time.epochMillis()), replyTo);
+            } else if (record != null && record.phase() == Phase.PASSIVE) {
                 resume(record, reply -> {
                     if (reply.status() == NodeReply.Status.OK) {
                         assignments.await(name, node -> replyTo.accept(NodeReply.runsOn(node)));
@@ -425,8 +432,12 @@ public final class Coordinator {
     }
 
     private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
-        String node = directory.view().placementOf(record.spec());
-        ChildRecord resumed = record.resumed(node, time.epochMillis());
+        resume(record, record.spec(), replyTo);
+    }
+
+    private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
+        String node = directory.view().placementOf(spec);
+        ChildRecord resumed = record.withSpec(spec).resumed(node, time.epochMillis());
         records.write(record, resumed, Registry.Condition.NONE, replyTo, outcome -> {
             if (!outcome.applied()) {
                 replyTo.accept(NodeReply.RETRY);

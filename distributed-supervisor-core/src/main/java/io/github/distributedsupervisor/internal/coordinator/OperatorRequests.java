@@ -5,7 +5,9 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -20,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests to move or restart a child, and to change its schedules and reminders. The coordinator forwards them
+ * Handles requests to move, restart or update a child, and to change its schedules and reminders. The coordinator forwards them
  * to the host, because only the host may release its children. A new node or a changed schedule is saved in the record
  * first, so that it is not lost when the host dies. Control thread only.
  */
@@ -81,6 +83,8 @@ public final class OperatorRequests {
             restart(restart, child, replyTo);
         } else if (request instanceof ChildRequest.Move move) {
             move(move, child, replyTo);
+        } else if (request instanceof ChildRequest.Update update) {
+            update(update, child, replyTo);
         } else if (!(request instanceof ChildRequest.Unpin)) {
             plan(request, child, replyTo);
         } else {
@@ -90,6 +94,49 @@ public final class OperatorRequests {
                     replyTo,
                     () -> replyTo.accept(NodeReply.ok(child.record().incarnation())));
         }
+    }
+
+    private void update(ChildRequest.Update request, HostedChild child, Consumer<NodeReply> replyTo) {
+        NodeReply refusal = refusalOf(request, child.record());
+        if (refusal != null) {
+            replyTo.accept(refusal);
+            return;
+        }
+        ClusterView view = directory.view();
+        StoredSpec next = merged(request, child.record());
+        boolean stays = !next.notes().suspended()
+                && next.pin() == null
+                && view.nodesFor(next.type()).contains(view.self());
+        host.update(child, request.spec(), stays ? view.self() : view.placementOf(next), replyTo);
+    }
+
+    private void updateUnhosted(ChildRequest.Update request, ChildRecord record, Consumer<NodeReply> replyTo) {
+        NodeReply refusal = refusalOf(request, record);
+        if (refusal != null) {
+            replyTo.accept(refusal);
+            return;
+        }
+        ChildRecord updated = record.withSpec(merged(request, record));
+        // the target of a hand-off may not fit any more, and a suspended child must not wake
+        boolean placedAnew = record.phase() == Phase.RELEASED
+                || (record.phase() == Phase.PASSIVE && updated.spec().notes().suspended());
+        records.write(
+                record, placedAnew ? updated.released(null, null, context.time().epochMillis()) : updated, replyTo);
+    }
+
+    private StoredSpec merged(ChildRequest.Update request, ChildRecord record) {
+        return SpecChanges.merge(record.spec(), request.spec(), context.time().epochMillis());
+    }
+
+    private @Nullable NodeReply refusalOf(ChildRequest.Update request, ChildRecord record) {
+        if (!request.isFor(record)) {
+            return NodeReply.taken(record.incarnation());
+        }
+        String type = request.spec().type();
+        return type.equals(record.spec().type())
+                        || !directory.view().nodesFor(type).isEmpty()
+                ? null
+                : NodeReply.declined("no node that accepts children knows the type '" + type + "'");
     }
 
     private void plan(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
@@ -154,6 +201,8 @@ public final class OperatorRequests {
             } else {
                 records.write(record, record.pinned(pin), replyTo);
             }
+        } else if (request instanceof ChildRequest.Update update) {
+            updateUnhosted(update, record, replyTo);
         } else if (request instanceof ChildRequest.Unpin) {
             records.write(record, record.pinned(null), replyTo);
         } else {

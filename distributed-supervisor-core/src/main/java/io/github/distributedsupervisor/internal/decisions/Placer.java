@@ -32,6 +32,9 @@ final class Placer {
     /** The node for a child; null when no node can run it now. */
     @Nullable
     String choose(StoredSpec spec, @Nullable String current) {
+        if (spec.notes().suspended() && current == null) {
+            return null;
+        }
         Set<String> eligible = able.computeIfAbsent(spec.type(), view::nodesFor);
         NodePin pin = spec.pin();
         if (pin != null) {

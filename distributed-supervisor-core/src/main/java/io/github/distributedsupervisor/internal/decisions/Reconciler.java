@@ -75,6 +75,9 @@ public final class Reconciler {
                 || input.moving().contains(record.name())) {
             return PACED_SWEEPS * input.limits().sweepMillis();
         }
+        if (action == null && record.spec().notes().suspended() && record.phase() != Phase.STOPPING) {
+            return null;
+        }
         boolean lost = record.host() != null && !input.view().alive(record.host());
         if (lost && record.underSuspicion() && placer.choose(record.spec(), null) != null) {
             return SUSPECT_MILLIS;

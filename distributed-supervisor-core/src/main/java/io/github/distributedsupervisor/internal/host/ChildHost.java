@@ -74,6 +74,7 @@ public class ChildHost implements Host, ProcessOwner {
     private final SharedSpace mailboxSpace;
     public final Fencing fencing;
     public final ChildStops stops;
+    public final SpecUpdates updates;
     final DueRuns dueRuns;
     private final ColdStart coldStart = new ColdStart();
     private final Records records;
@@ -132,6 +133,7 @@ public class ChildHost implements Host, ProcessOwner {
         this.restarts = new CrashRestarts(this, threads, time, parts.limits());
         this.fencing = new Fencing(this, threads);
         this.stops = new ChildStops(this, parts);
+        this.updates = new SpecUpdates(this, threads, time);
         this.dueRuns =
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
@@ -244,6 +246,11 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     @Override
+    public void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo) {
+        updates.update(child, wanted, target, replyTo);
+    }
+
+    @Override
     public void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff) {
         stops.queue.add(name, replyTo, handOff);
     }
@@ -295,10 +302,7 @@ public class ChildHost implements Host, ProcessOwner {
         }
         child.addStartWaiter(replyTo);
         catalog.hosts(record);
-        if (record.spec().passivateMillis() > 0) {
-            maySleep.put(child.name, child);
-        }
-        child.process().start(record.state(), record.spec().shutdown(), this);
+        updates.start(child);
     }
 
     private boolean enters(HostedChild child) {

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -270,6 +271,32 @@ public final class ChildStops {
         return current == null ? own : current.limitOf(child.record().spec(), time.millis());
     }
 
+    /**
+     * Stops a child, and writes its state together with another spec. A method that takes long is not interrupted: the
+     * reply is RETRY then. A reentrant child may always have an open answer, so it gets the time of a drain instead.
+     */
+    void replace(
+            HostedChild child,
+            UnaryOperator<ChildRecord> newSpec,
+            @Nullable String target,
+            Consumer<NodeReply> replyTo) {
+        if (!child.is(HostedChild.Stage.RUNNING)) {
+            child.leaves();
+            writeReleased(child, newSpec, target, null, replyTo);
+            return;
+        }
+        StoredSpec spec = child.record().spec();
+        boolean insist = child.process().answersInBackground();
+        stop(
+                child,
+                target == null ? StopReason.PASSIVATED : StopReason.HANDOFF,
+                target,
+                insist && !spec.hasOwnShutdown() ? afterRun : spec.shutdown(),
+                insist ? null : () -> replyTo.accept(NodeReply.RETRY),
+                stopped -> host.abandoned.afterItsEnd(
+                        child, () -> writeReleased(child, newSpec, target, stopped.state(), replyTo)));
+    }
+
     /** Puts children to sleep that have been idle for the time in their spec. */
     public void passivateIdle() {
         host.dueRuns.runDue();
@@ -370,8 +397,17 @@ public final class ChildStops {
 
     private void writeReleased(
             HostedChild child, @Nullable String target, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
+        writeReleased(child, UnaryOperator.identity(), target, state, replyTo);
+    }
+
+    private void writeReleased(
+            HostedChild child,
+            UnaryOperator<ChildRecord> newSpec,
+            @Nullable String target,
+            byte @Nullable [] state,
+            Consumer<NodeReply> replyTo) {
         UnaryOperator<ChildRecord> change =
-                unlessFinished(child, record -> record.released(target, state, time.epochMillis()));
+                unlessFinished(child, record -> newSpec.apply(record).released(target, state, time.epochMillis()));
         child.last = change.apply(child.endOfRun.apply(child.record()));
         host.change(
                 child,

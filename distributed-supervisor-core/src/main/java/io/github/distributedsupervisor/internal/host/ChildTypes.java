@@ -8,18 +8,23 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.decisions.Declarations;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
+import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +40,7 @@ public final class ChildTypes {
     private final MessageCodec codec;
     private final SizeLimits limits;
     private final RestartIntensity usual;
+    private volatile Map<String, StoredSpec> declared = Map.of();
     private final Set<String> urgent = new HashSet<>();
 
     /**
@@ -92,7 +98,9 @@ public final class ChildTypes {
     public @Nullable StoredSpec onDemand(String name) {
         ChildSpec template = templateFor(name);
         Supplier<byte[]> arguments = template == null ? null : argumentsOnDemand.get(template.type());
-        return template == null || arguments == null ? null : StoredSpec.of(template, name, arguments.get(), usual);
+        return template == null || arguments == null
+                ? null
+                : StoredSpec.of(template, name, arguments.get(), usual).from(Origin.TEMPLATE);
     }
 
     private @Nullable ChildSpec templateFor(String name) {
@@ -102,7 +110,40 @@ public final class ChildTypes {
 
     /** Converts a spec to the form in the record, with a name and encoded arguments. */
     public StoredSpec stored(ChildSpec spec, String name) {
-        return StoredSpec.of(spec, name, encode(name, spec.arguments()), usual);
+        StoredSpec stored = StoredSpec.of(spec, name, encode(name, spec.arguments()), usual);
+        if (declared.containsKey(name)) {
+            return stored.from(Origin.DECLARATION);
+        }
+        StoredSpec template = onDemand(name);
+        if (template == null) {
+            return stored;
+        }
+        return stored.from(SpecChanges.differences(template, stored).isEmpty() ? Origin.TEMPLATE : Origin.CALLER);
+    }
+
+    /** Sets the children that the application declares. */
+    public void declare(Collection<ChildSpec> specs) {
+        Map<String, StoredSpec> all = new TreeMap<>();
+        for (ChildSpec spec : specs) {
+            String name = spec.name()
+                    .orElseThrow(() -> new IllegalArgumentException("a declared child needs a name: " + spec));
+            if (all.put(name, stored(spec, name).from(Origin.DECLARATION)) != null) {
+                throw new IllegalArgumentException("child '" + name + "' is declared twice");
+            }
+        }
+        declared = all;
+    }
+
+    public boolean declares(String name) {
+        return declared.containsKey(name);
+    }
+
+    public Declarations declarations(boolean applies) {
+        Map<String, StoredSpec> templates = new TreeMap<>();
+        onDemand.keySet()
+                .forEach(type -> templates.put(
+                        type, Objects.requireNonNull(onDemand(type + ":")).named(type)));
+        return new Declarations(declared, templates, known(), applies);
     }
 
     private byte[] encode(String name, List<@Nullable Object> arguments) {

@@ -85,6 +85,13 @@ public interface Host {
     /** See {@link ChildStops#release}. */
     void release(String name, long incarnation, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo);
 
+    /**
+     * Gives a settled child another spec.
+     *
+     * @param target the node for its next instance, if it needs one; null when it cannot or must not run
+     */
+    void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo);
+
     /** See {@link HandOffQueue#add}. */
     void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff);
 

@@ -141,6 +141,12 @@ public final class HostedChild {
         process = next;
     }
 
+    /** Its spec has changed before its first process began. */
+    void startsAs(RunningChild other) {
+        move(Stage.STARTING, is(Stage.STARTING));
+        process = other;
+    }
+
     /** Its back-off is over. */
     void startsAgain() {
         move(Stage.STARTING, is(Stage.BACKING_OFF));

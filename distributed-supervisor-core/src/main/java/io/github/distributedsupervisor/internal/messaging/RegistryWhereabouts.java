@@ -83,11 +83,26 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (record.phase() == Phase.PASSIVE) {
             return wake(name);
         }
+        if (record.phase() == Phase.RELEASED && record.spec().notes().suspended()) {
+            return findSuspended(record);
+        }
         Found found = locate(record);
         // the coordinator puts the child first, and answers when it runs
         return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
                 ? wake(name)
                 : CompletableFuture.completedFuture(found);
+    }
+
+    private CompletableFuture<Found> findSuspended(ChildRecord record) {
+        String name = record.name();
+        if (types.declares(name)) {
+            return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+        }
+        return types.startsOnDemand(name) && name.startsWith(record.spec().type() + ":")
+                ? wake(name)
+                : CompletableFuture.completedFuture(
+                        Found.refused(
+                                "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
     }
 
     private Found locate(ChildRecord record) {

@@ -249,7 +249,9 @@ public record ChildRecord(
 
     /** @param lowest the lowest incarnation that the child may get */
     public ChildRecord claimedBy(String newHost, long lowest, long now) {
-        return change(Phase.STARTING, newHost, null, now)
+        // a claim can overtake a suspension, which is then decided again
+        ChildRecord free = spec.notes().suspended() ? withSpec(spec.suspended(false)) : this;
+        return free.change(Phase.STARTING, newHost, null, now)
                 .with(nextIncarnation(incarnation, lowest), established, state, historyOfClaim(newHost, now));
     }
 

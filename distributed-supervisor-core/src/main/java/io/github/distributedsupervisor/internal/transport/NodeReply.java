@@ -54,7 +54,7 @@ public record NodeReply(
         DECLINED,
         /** The nodes have different versions, and one could not read the request or the reply. The text says which. */
         NOT_UNDERSTOOD,
-        /** The answer to START_MANY. */
+        /** The answer to START_MANY and DIFFERENCES. */
         MANY
     }
 
@@ -67,6 +67,10 @@ public record NodeReply(
 
     public static NodeReply ok(long incarnation) {
         return new NodeReply(Status.OK, incarnation, null, null, Map.of(), null);
+    }
+
+    public static NodeReply text(long number, String text) {
+        return new NodeReply(Status.OK, number, text, null, Map.of(), null);
     }
 
     public static NodeReply many(List<NodeReply> answers) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.Arrays;
@@ -106,6 +107,26 @@ public sealed interface NodeRequest {
 
         /** Restart this instance and keep its state. */
         record Restart(String name, long incarnation) implements Forwarded {}
+
+        /**
+         * Give the child this spec. The answer is TAKEN if it is not the child with the spec that the sender has seen.
+         *
+         * @param seen the {@linkplain SpecChanges#fingerprint fingerprint} of that spec
+         */
+        record Update(StoredSpec spec, UUID startId, long seen) implements Forwarded {
+            public static Update of(ChildRecord seen, StoredSpec wanted) {
+                return new Update(wanted, seen.startId(), SpecChanges.fingerprint(seen.spec()));
+            }
+
+            public boolean isFor(ChildRecord record) {
+                return startId.equals(record.startId()) && seen == SpecChanges.fingerprint(record.spec());
+            }
+
+            @Override
+            public String name() {
+                return spec.name();
+            }
+        }
 
         /** Make {@code target} the node of the child and move it there. */
         record Move(String name, String target) implements Forwarded {}
@@ -225,6 +246,16 @@ public sealed interface NodeRequest {
 
         /** To a node: where would your children run if you were lost? */
         record IfLost() implements Query {}
+
+        /**
+         * To all: which children and templates do you declare?
+         *
+         * @param known the id of the last answer, which need not be sent again
+         */
+        record Declared(long known) implements Query {}
+
+        /** To all: which children differ from their declarations? */
+        record Differences() implements Query {}
     }
 
     /** Names a request on the wire and in messages. Sent by ordinal: add new values only at the end. */
@@ -257,7 +288,10 @@ public sealed interface NodeRequest {
         UNDRAIN(ChildRequest.Undrain.class),
         RELAY_LEASE(MembershipRequest.RelayLease.class),
         BULLETIN(MembershipRequest.Bulletin.class),
-        START_MANY(ChildRequest.StartMany.class);
+        START_MANY(ChildRequest.StartMany.class),
+        UPDATE(ChildRequest.Update.class),
+        DECLARED(Query.Declared.class),
+        DIFFERENCES(Query.Differences.class);
 
         private static final Map<Class<?>, Kind> OF_CLASS =
                 Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(kind -> kind.type, kind -> kind));

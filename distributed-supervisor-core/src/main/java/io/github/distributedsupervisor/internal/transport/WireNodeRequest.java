@@ -103,6 +103,10 @@ final class WireNodeRequest {
             number = restart.incarnation();
         } else if (request instanceof ChildRequest.Move move) {
             node = move.target();
+        } else if (request instanceof ChildRequest.Update update) {
+            spec = update.spec();
+            id = update.startId();
+            number = update.seen();
         } else if (request instanceof ChildRequest.RunNow run) {
             node = run.schedule();
             number = run.epochMillis();
@@ -147,6 +151,8 @@ final class WireNodeRequest {
             listing = list;
         } else if (request instanceof Query.Inspect inspect) {
             name = inspect.name();
+        } else if (request instanceof Query.Declared declared) {
+            number = declared.known();
         }
     }
 
@@ -191,6 +197,9 @@ final class WireNodeRequest {
             case COUNT -> new Query.Count();
             case INSPECT -> new Query.Inspect(name);
             case IF_LOST -> new Query.IfLost();
+            case UPDATE -> new ChildRequest.Update(requireNonNull(spec), requireNonNull(id), number);
+            case DECLARED -> new Query.Declared(number);
+            case DIFFERENCES -> new Query.Differences();
         };
     }
 

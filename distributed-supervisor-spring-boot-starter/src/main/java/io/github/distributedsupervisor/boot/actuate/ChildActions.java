@@ -30,6 +30,7 @@ final class ChildActions {
     BooleanSupplier find(String action, @Nullable String node, @Nullable String schedule) {
         return switch (action) {
             case "restart" -> () -> operations.restart(child);
+            case "update" -> () -> operations.applyDeclaration(child);
             case "unpin" -> () -> operations.unpin(child);
             case "release" -> () -> supervisor.releaseFromQuarantine(child);
             case "pause" -> () -> operations.pauseSchedules(child);
@@ -42,7 +43,7 @@ final class ChildActions {
             }
             default ->
                 throw new IllegalArgumentException(
-                        "'action' is to be restart, move, unpin, release, run-now, pause or resume");
+                        "'action' is to be restart, move, unpin, release, run-now, pause, resume or update");
         };
     }
 

@@ -134,6 +134,7 @@ final class Console {
             case "child" -> found(endpoint.child(required(request, "name"), text(request, "supervisor")));
             case "placement" -> tell("explain", request);
             case "history" -> tell("history", request);
+            case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
             case "forecast" -> tell("nodes", request);
             default -> found(null);
         });

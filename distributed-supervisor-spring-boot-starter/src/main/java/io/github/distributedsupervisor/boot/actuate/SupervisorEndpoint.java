@@ -10,10 +10,12 @@ import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Detail;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Explanation;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
+import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
+import io.github.distributedsupervisor.operations.SpecDifference;
 import java.security.Principal;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,14 @@ import org.springframework.context.ApplicationEventPublisher;
  * <p>Each operation has a parameter {@code supervisor} for applications with several supervisors.
  */
 @Endpoint(id = "supervisor", defaultAccess = Access.READ_ONLY)
-@RegisterReflectionForBinding({Detail.class, Explanation.class, History.class, Forecast.class, Outcome.class})
+@RegisterReflectionForBinding({
+    Detail.class,
+    Explanation.class,
+    History.class,
+    Forecast.class,
+    Outcome.class,
+    SpecDifference.class
+})
 public final class SupervisorEndpoint {
 
     /** The type of the audit events. */
@@ -165,6 +174,7 @@ public final class SupervisorEndpoint {
      * Explains the placement of a child, shows its history, or predicts the loss of a node.
      *
      * @param topic {@code explain}: why a child runs on its node, and where it would run if a node were lost.
+     *     {@code declarations}, with the subject {@code differences}: the children that differ from their declarations.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
      *     lost
      * @param subject the name of the child; for {@code nodes}, the id, name or address of the node
@@ -189,6 +199,8 @@ public final class SupervisorEndpoint {
                             : null;
                 case "history" ->
                     isName(subject) ? History.of(subject, found.operations().history(subject)) : null;
+                case "declarations" ->
+                    subject.equals("differences") ? found.operations().differences() : null;
                 case "nodes" ->
                     nodeOf(found, subject)
                             .map(node -> Forecast.of(found.operations().ifLost(node)))
@@ -204,7 +216,8 @@ public final class SupervisorEndpoint {
      * Restarts, moves or releases a child, or controls its schedules.
      *
      * @param child the name of the child
-     * @param action {@code restart}; {@code move} to {@code node}; {@code unpin}, which lets the child run on any node
+     * @param action {@code update}, which applies the declaration or template of this node;
+     *     {@code restart}; {@code move} to {@code node}; {@code unpin}, which lets the child run on any node
      *     again; {@code release} from quarantine; {@code run-now} for one schedule or reminder; {@code pause} and
      *     {@code resume} for all of them
      * @param node id, name or address of the new node, for {@code move}
@@ -347,7 +360,7 @@ public final class SupervisorEndpoint {
             return supervisor.whereis(target).isPresent()
                     ? Outcome.conflict(action, target, "this is not possible in its current state")
                     : Outcome.unknown(action, target);
-        } catch (NodeUnavailableException e) {
+        } catch (NodeUnavailableException | ChildStartException e) {
             return Outcome.conflict(action, target, String.valueOf(e.getMessage()));
         } catch (SupervisorException e) {
             return Outcome.late(action, target, String.valueOf(e.getMessage()));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.springframework.util.StringUtils;
 
 /** The children that beans and properties declare. All are checked before the first one starts. */
@@ -51,12 +52,17 @@ final class ChildDeclarations {
         }
     }
 
-    /** Adds the children that properties declare. */
+    /** Adds children whose shutdown is their own only if it differs from the default. */
     ChildDeclarations properties(List<DeclaredChild> children) {
+        return properties(children, index -> false);
+    }
+
+    /** Adds the children that properties declare. */
+    ChildDeclarations properties(List<DeclaredChild> children, IntPredicate setsShutdown) {
         for (int i = 0; i < children.size(); i++) {
             String origin = "distributed-supervisor.children[" + i + "]";
             try {
-                add(origin, spec(children.get(i)));
+                add(origin, spec(children.get(i), setsShutdown.test(i)));
             } catch (IllegalArgumentException e) {
                 throw new InvalidSupervisorSetupException(
                         origin + " is not valid: " + e.getMessage() + ".", "Correct the property.", e);
@@ -65,7 +71,7 @@ final class ChildDeclarations {
         return this;
     }
 
-    private ChildSpec spec(DeclaredChild child) {
+    private ChildSpec spec(DeclaredChild child, boolean setsShutdown) {
         if (!StringUtils.hasText(child.name()) || !StringUtils.hasText(child.type())) {
             throw new IllegalArgumentException("a child needs a name and a type");
         }
@@ -74,8 +80,10 @@ final class ChildDeclarations {
         ChildSpec spec = ChildSpec.of(child.type())
                 .name(child.name())
                 .args(types.convert(child.type(), child.args()).toArray())
-                .restart(child.restart())
-                .shutdown(Shutdown.timeout(child.shutdownTimeout()));
+                .restart(child.restart());
+        if (setsShutdown || !child.shutdownTimeout().equals(Shutdown.DEFAULT_TIMEOUT)) {
+            spec = spec.shutdown(Shutdown.timeout(child.shutdownTimeout()));
+        }
         if (child.passivateAfter() != null) {
             spec = spec.passivateAfter(child.passivateAfter());
         }

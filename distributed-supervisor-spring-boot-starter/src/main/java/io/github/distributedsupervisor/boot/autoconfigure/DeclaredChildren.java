@@ -6,20 +6,17 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Restart;
-import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -49,6 +46,7 @@ final class DeclaredChildren {
     private final Set<ChildSpec> waiting = new LinkedHashSet<>();
 
     private @Nullable ScheduledThreadPoolExecutor executor;
+    private @Nullable RenamedJobs renamedJobs;
 
     DeclaredChildren(DistributedSupervisor supervisor, ChildDeclarations declarations) {
         this(supervisor, declarations, FIRST_DELAY, LONGEST_DELAY);
@@ -63,6 +61,38 @@ final class DeclaredChildren {
         this.declarations = declarations;
         this.firstDelay = firstDelay;
         this.longestDelay = longestDelay;
+    }
+
+    /** Lets the supervisor compare existing children with the declarations. Call it before the node joins. */
+    void declare() {
+        SupervisorOperations operations = supervisor.operations();
+        if (operations == null || declarations.specs().isEmpty()) {
+            return; // a mock in the tests of an application has no operations
+        }
+        try {
+            operations.declare(declarations.specs());
+        } catch (InvalidMessageException e) {
+            declarations.specs().forEach(this::requireSendable);
+            throw e;
+        } catch (IllegalStateException e) {
+            LOGGER.warn(
+                    "Changed declarations are not noticed, because the supervisor '{}' has joined its cluster already. Build it with joinLater().",
+                    supervisor.name());
+        }
+    }
+
+    private void requireSendable(ChildSpec spec) {
+        try {
+            supervisor.operations().declare(List.of(spec));
+        } catch (InvalidMessageException e) {
+            throw declarations.refused(spec, e);
+        }
+    }
+
+    /** Lets a job that seems renamed wait until it has stopped under its old name. */
+    DeclaredChildren holdingRenamedJobs(boolean hold) {
+        renamedJobs = new RenamedJobs(supervisor, declarations.specs(), hold);
+        return this;
     }
 
     synchronized void start() {
@@ -118,6 +148,23 @@ final class DeclaredChildren {
     }
 
     private void attempt(ChildSpec spec, Duration delay) {
+        RenamedJobs renamed = renamedJobs;
+        if (renamed != null && RenamedJobs.isJob(spec)) {
+            later(() -> startJob(renamed, spec, delay), Duration.ZERO); // this asks other nodes
+        } else {
+            send(spec, delay);
+        }
+    }
+
+    private void startJob(RenamedJobs renamed, ChildSpec spec, Duration delay) {
+        if (renamed.mustWait(spec)) {
+            later(() -> startJob(renamed, spec, delay), LOOK_AT_ROLE);
+        } else {
+            send(spec, delay);
+        }
+    }
+
+    private void send(ChildSpec spec, Duration delay) {
         CompletableFuture<ChildRef> start;
         try {
             start = supervisor.startChildAsync(spec);
@@ -139,7 +186,7 @@ final class DeclaredChildren {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof ChildAlreadyStartedException) {
-            later(() -> compare(spec), Duration.ZERO); // this asks other nodes, and the current thread must not wait
+            later(() -> checkStart(spec), Duration.ZERO); // this asks other nodes, and the current thread must not wait
         } else {
             retry(spec, delay, cause);
         }
@@ -151,57 +198,21 @@ final class DeclaredChildren {
         }
     }
 
-    /**
-     * Logs a warning when the running child differs from its declaration on this node. Another node or an earlier
-     * version may have started it with another declaration. If the child is still starting, tries again later, because
-     * a first start that fails is not repeated.
-     */
-    private void compare(ChildSpec spec) {
+    /** If the child is still starting, tries again later, because a first start that fails is not repeated. */
+    private void checkStart(ChildSpec spec) {
         boolean runs = false;
         try {
             Optional<ChildInfo> running = supervisor
                     .whereis(spec.name().orElseThrow())
                     .filter(child -> child.status() != ChildStatus.STARTING);
             runs = running.isPresent();
-            running.ifPresent(child -> compare(spec, child));
+
         } catch (RuntimeException e) {
             LOGGER.debug("Cannot see what runs as {}", spec, e);
         }
         if (!runs && spec.restart() == Restart.PERMANENT) { // another child may have done its work and ended
             later(() -> attempt(spec, longestDelay), longestDelay);
         }
-    }
-
-    private void compare(ChildSpec spec, ChildInfo running) {
-        if (!running.type().equals(spec.type())) {
-            LOGGER.warn(
-                    "Declared child '{}' is of the type '{}' here, but it runs as '{}', as another node or an earlier"
-                            + " version declares it. Declare the same on all nodes; terminate the child to have it start"
-                            + " anew",
-                    running.name(),
-                    spec.type(),
-                    running.type());
-        }
-        compareSchedules(spec);
-    }
-
-    private void compareSchedules(ChildSpec spec) {
-        supervisor.operations().child(spec.name().orElseThrow()).ifPresent(running -> {
-            Map<String, Schedule> schedules = new TreeMap<>();
-            for (ScheduleReport report : running.schedules()) {
-                if (report.schedule() != null) {
-                    schedules.put(report.name(), report.schedule());
-                }
-            }
-            if (!schedules.equals(spec.schedules())) {
-                LOGGER.warn(
-                        "Declared child '{}' has the schedules {} here, but it runs with {}, as an earlier version declared it."
-                                + " Terminate the child to have it start anew",
-                        running.info().name(),
-                        spec.schedules(),
-                        schedules);
-            }
-        });
     }
 
     private synchronized void retry(ChildSpec spec, Duration delay, Throwable cause) {

@@ -20,7 +20,9 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +30,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
@@ -159,7 +162,9 @@ class SupervisorFactory {
                 .getBeansOfType(DistributedSupervisor.class)
                 .forEach((bean, supervisor) -> running.add(new RunningSupervisor(
                         supervisor,
-                        new DeclaredChildren(supervisor, declarations(bean)),
+                        new DeclaredChildren(supervisor, declarations(bean))
+                                .holdingRenamedJobs(Objects.requireNonNullElse(
+                                        first.applyDeclarations(), Defaults.parse(first.defaults()) != Defaults.V0_2)),
                         propertiesOf(bean).drainTimeout())));
         if (first.cluster().type() == ClusterType.DATABASE) {
             running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
@@ -218,11 +223,21 @@ class SupervisorFactory {
     private ChildDeclarations declarations(String bean) {
         ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(beans.specs(bean));
         if (first.supervisors().containsKey(bean)) {
-            return declarations.properties(FurtherSupervisors.childrenOf(bean, environment));
+            return declarations.properties(
+                    FurtherSupervisors.childrenOf(bean, environment),
+                    setsShutdown("distributed-supervisor.supervisors." + bean));
         }
-        declarations.properties(first.children());
+        declarations.properties(first.children(), setsShutdown("distributed-supervisor"));
         oncePerCluster().ifAvailable(once -> declarations.oncePerCluster(once.specs()));
         return declarations;
+    }
+
+    /** Tells for the index of a declared child whether its shutdown-timeout is set, which its bound value does not show. */
+    private IntPredicate setsShutdown(String prefix) {
+        return index -> Binder.get(environment)
+                .bind(prefix + ".children[" + index + "].shutdown-timeout", String.class)
+                .map(StringUtils::hasText)
+                .orElseGet(() -> false);
     }
 
     private ObjectProvider<OncePerClusterBeans> oncePerCluster() {

@@ -38,6 +38,7 @@ final class SupervisorLifecycle
     public void start() {
         supervisors = factory.running();
         factory.openEvents();
+        supervisors.forEach(each -> each.declaredChildren().declare());
         supervisors.forEach(each -> each.supervisor().join());
         factory.logStartedSupervisors();
         supervisors.forEach(each -> each.declaredChildren().start());

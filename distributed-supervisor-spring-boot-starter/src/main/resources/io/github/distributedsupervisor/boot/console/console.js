@@ -2,7 +2,7 @@ import { go, onChange, state } from './address.js';
 import { Problem, act, read } from './api.js';
 import { byId, choose, make, write } from './dom.js';
 import { showChild, showMissing, startDrawer, turnDrawer } from './drawer.js';
-import { showFilters, showHealth, showNews, showNodes, showStatuses } from './overview.js';
+import { showDifferences, showFilters, showHealth, showNews, showNodes, showStatuses } from './overview.js';
 import { showRows, startTable } from './table.js';
 import { ACTIONS, forecastText, nodeNews } from './words.js';
 
@@ -72,13 +72,17 @@ async function refreshSummary(signal) {
   showRows(summary);
 }
 
-/** The latest events tell of nodes that are gone. */
+/** The latest events tell of nodes that are gone. They and the differences change rarely. */
 async function refreshNews(signal) {
   if (Date.now() - newsAt > LONGEST_INTERVAL) {
     newsAt = Date.now();
     const latest = await read('children', { limit: 1, events: EVENTS }, signal).catch(() => null); // kept by a node that may be gone
     if (latest) {
       showNews(nodeNews(latest.events, latest.nodes));
+    }
+    const differences = await read('differences', {}, signal).catch(() => null);
+    if (differences) {
+      showDifferences(differences, about.actions && ((action, target) => change('child', action, target)));
     }
   }
 }

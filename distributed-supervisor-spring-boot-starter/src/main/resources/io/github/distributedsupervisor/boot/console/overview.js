@@ -116,6 +116,16 @@ export function showNews(news) {
   });
 }
 
+/** @param change null when the page may not change anything */
+export function showDifferences(differences, change) {
+  byId('declarations').hidden = differences.length === 0;
+  sync(byId('differences'), differences, (each) => JSON.stringify(each), (each) =>
+    make('li', {}, make('strong', {}, each.name), ` ${each.difference}. ${each.advice}. `,
+      change && each.difference.startsWith('differs')
+        && make('button', { type: 'button', 'aria-label': `Update ${each.name}`, onclick: () => change('update', each) }, 'Update')),
+  () => {});
+}
+
 /** Where the children of a lost node run now. */
 function showRestarted(restarted) {
   const nodes = [...new Set(restarted.map((each) => each.node))].sort();

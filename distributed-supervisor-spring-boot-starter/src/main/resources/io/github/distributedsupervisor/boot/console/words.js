@@ -130,6 +130,11 @@ export function newsText({ node, left, complete, restarted }) {
 
 /** What an action is called, what it will do, and what is said afterwards. */
 export const ACTIONS = {
+  update: {
+    label: 'Update',
+    text: () => 'It gets the spec that this node declares, and keeps its state and reminders. It restarts if its type or arguments change.',
+    done: (name) => `${name} is updated.`,
+  },
   restart: {
     label: 'Restart',
     text: () => 'It stops after its current message and starts again on the same node with its state. Messages that wait are kept.',

@@ -292,7 +292,8 @@ public record SupervisorProperties(
      *     parameter. In YAML, quote texts such as "007" or "NO"; otherwise they arrive as 7 and false.
      * @param restart Restart policy of the child: 'permanent' (always), 'transient' (only after a crash) or 'temporary'
      *     (never).
-     * @param shutdownTimeout Time that the child gets to stop before it is interrupted.
+     * @param shutdownTimeout Time that the child gets to stop before it is interrupted. If it is not set, and
+     *     with the defaults v0.3, a running method may use the drain-timeout when its node leaves.
      * @param passivateAfter Time without messages after which the child is put to sleep, by default never.
      * @param preferredNode Name or address of the node on which the child runs whenever that node is available.
      * @param requiredNode Name or address of the only node on which the child may run.
