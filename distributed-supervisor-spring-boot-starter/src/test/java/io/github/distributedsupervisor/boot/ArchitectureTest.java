@@ -36,6 +36,7 @@ class ArchitectureTest {
     /** The classes that may wait or queue. A bound that users can run into also belongs into docs/limits.md. */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
+            "BrokerListener", // the messages that a listener is handling, until the node ends
             "ChildStoreSchema", // the time limits of the data source, five attempts
             "DeclaredChildren", // one entry for each child that is not started yet
             "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase
@@ -91,7 +92,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(7);
+                .hasSize(8);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -7,7 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
 
-/** Lets Spring's scheduled methods and event listeners work on children. */
+/** Lets Spring's scheduled methods and listeners work on children. */
 @AutoConfiguration(after = SupervisorAutoConfiguration.class)
 @ConditionalOnBean(SupervisorFactory.class)
 class ChildFeaturesAutoConfiguration {
@@ -32,5 +33,15 @@ class ChildFeaturesAutoConfiguration {
     @Bean
     ChildMethodWarnings supervisedChildMethodWarnings(ConfigurableListableBeanFactory beanFactory) {
         return new ChildMethodWarnings(beanFactory);
+    }
+
+    @Bean
+    static Broker.Registrar supervisedListenerRegistries() {
+        return new Broker.Registrar();
+    }
+
+    @Bean
+    ChildBrokerListeners supervisedChildBrokerListeners(ConfigurableListableBeanFactory beanFactory) {
+        return new ChildBrokerListeners(beanFactory);
     }
 }

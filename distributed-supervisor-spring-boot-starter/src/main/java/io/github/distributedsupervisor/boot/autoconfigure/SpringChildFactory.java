@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Constructor;
@@ -40,6 +41,8 @@ final class SpringChildFactory implements ChildFactory {
 
     /** What ends with each instance to which a feature applies. */
     private final Map<Child, List<Runnable>> attached = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    private final Map<Child, List<BrokerListener<?>>> listeners = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * Injects fields and setters in an application that was compiled ahead of time; null in any other. The generated
@@ -86,8 +89,12 @@ final class SpringChildFactory implements ChildFactory {
     public Child create(List<@Nullable Object> arguments) {
         CREATING.set(beanName);
         try {
-            Child child = createBean(arguments);
+            List<BrokerListener<?>> own = new ArrayList<>(0);
+            Child child = ChildBrokerListeners.collect(own, () -> createBean(arguments));
             ChildProxy.fit(child);
+            if (!own.isEmpty()) {
+                listeners.put(child, own);
+            }
             return child;
         } finally {
             CREATING.remove();
@@ -152,12 +159,24 @@ final class SpringChildFactory implements ChildFactory {
     }
 
     @Override
+    public void started(Child child) {
+        listeners.getOrDefault(child, List.of()).forEach(BrokerListener::start);
+    }
+
+    @Override
+    public void stopping(Child child) {
+        listeners.getOrDefault(child, List.of()).forEach(BrokerListener::stop);
+    }
+
+    @Override
     public boolean isRefusal(Child child, Throwable failure) {
         return ChildProxy.isRefusal(child, failure);
     }
 
     @Override
     public void destroy(Child child) {
+        stopping(child); // its start may have failed
+        listeners.remove(child);
         List<Runnable> ends = attached.remove(child);
         if (ends != null) {
             ends.forEach(Runnable::run);

@@ -35,6 +35,7 @@ final class LifecycleBeanProcessor extends DefaultLifecycleProcessor {
 
     @Override
     public void onRefresh() {
+        beans.requireListeners();
         Map<String, Lifecycle> all = beansOfSpring();
         all.forEach(beans::requireKnown);
         for (String once : beans.lifecycles().keySet()) {

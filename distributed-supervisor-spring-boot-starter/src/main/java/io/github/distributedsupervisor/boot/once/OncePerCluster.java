@@ -7,7 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a {@code @Scheduled} method or a {@code SmartLifecycle} bean on one node of the cluster instead of on each.
+ * Runs a {@code @Scheduled} method, the listener of a message broker or a {@code SmartLifecycle} bean on one node of
+ * the cluster instead of on each.
  *
  * <pre>{@code
  * @Scheduled(cron = "${invoices.cron}")
@@ -27,6 +28,9 @@ import java.lang.annotation.Target;
  * <p><b>A lifecycle bean</b> is started on one node. When it moves, {@code start()} is called on the new node only
  * after {@code stop()} has finished on the old one. On that node it starts and stops in Spring's order of
  * phases and dependencies, but no earlier and no later than the supervisor. Its {@code isAutoStartup()} is ignored.
+ *
+ * <p><b>A listener</b> is a method of a singleton bean with {@code @JmsListener}, {@code @KafkaListener} or
+ * {@code @RabbitListener}. Its container runs on one node, and has finished its last message before it starts on another.
  *
  * <p><b>Quorum.</b> Without {@code distributed-supervisor.min-nodes}, each side of a split network runs the method and
  * starts the bean. With {@code min-nodes: majority} only the larger side does, and with

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
 import java.time.Duration;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -32,6 +33,11 @@ public class OncePerClusterAutoConfiguration {
     @Bean
     OncePerClusterBeans oncePerClusterBeans(ConfigurableListableBeanFactory beanFactory) {
         return new OncePerClusterBeans(beanFactory);
+    }
+
+    @Bean
+    ListenerOwner oncePerClusterListeners(OncePerClusterBeans beans) {
+        return beans::takes;
     }
 
     @Bean(JobLifecycle.BEAN_NAME)

@@ -5,10 +5,13 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.boot.internal.listeners.Broker;
+import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -55,6 +59,7 @@ public final class OncePerClusterBeans {
     private final Set<Method> methods = new HashSet<>();
     private final Set<String> beansWithJobs = new HashSet<>();
     private final Jobs jobs = new Jobs();
+    private final List<ListenerMethod> listeners = new ArrayList<>();
 
     /** @param origin describes the method or bean in error messages */
     private record Found(String origin, ChildFactory factory, Shutdown shutdown) {}
@@ -107,7 +112,7 @@ public final class OncePerClusterBeans {
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but its type " + type.getName()
                             + " is not a SmartLifecycle.",
                     "Let it implement SmartLifecycle, and a @Bean method return that type; or put the annotation on a"
-                            + " @Scheduled method.");
+                            + " @Scheduled method, or on a method with @JmsListener, @KafkaListener or @RabbitListener.");
         }
         LifecyclePermit permit = new LifecyclePermit(bean);
         lifecycles.put(bean, permit);
@@ -134,12 +139,16 @@ public final class OncePerClusterBeans {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
         Set<Scheduled> scheduled =
                 AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
+        if (scheduled.isEmpty() && Broker.listens(method)) {
+            addListener(bean, method, annotation, origin);
+            return;
+        }
         boolean suspends = KotlinDetector.isSuspendingFunction(method); // its last parameter is its continuation
         if (scheduled.isEmpty() || method.getParameterCount() > (suspends ? 1 : 0)) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(origin) + " has @OncePerCluster, but "
                             + (scheduled.isEmpty() ? "is not @Scheduled." : "takes parameters."),
-                    "Put the annotation on a method that is @Scheduled and takes no parameters.");
+                    "Put the annotation on a method that is @Scheduled and takes no parameters, or that has @JmsListener, @KafkaListener or, from Spring Boot 4.1 on, @RabbitListener.");
         }
         if (suspends
                 && !ClassUtils.isPresent(
@@ -172,6 +181,45 @@ public final class OncePerClusterBeans {
                             arguments -> new ScheduledJob(schedules, jobs),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)));
         }
+    }
+
+    private void addListener(String bean, Method method, OncePerCluster annotation, String origin) {
+        if (!beanFactory.isSingleton(bean)
+                || beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(bean))) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin)
+                            + " is a listener with @OncePerCluster, but its bean is not a singleton.",
+                    "Move the method to a singleton bean, which can call a child or a bean of another scope.");
+        }
+        String name = bean + "." + method.getName();
+        ListenerMethod listener = new ListenerMethod(beanFactory, bean, method);
+        LifecyclePermit permit = new LifecyclePermit(name);
+        listeners.add(listener);
+        lifecycles.put(name + "#" + listeners.size(), permit); // the method may be overloaded
+        add(
+                annotation,
+                name,
+                new Found(origin, arguments -> new LifecycleChild(listener, permit), Shutdown.infinity()));
+    }
+
+    /** Takes the listeners of methods with the annotation. */
+    boolean takes(Object bean, @Nullable Method invoked, BrokerListener<?> listener) {
+        Method method = invoked == null
+                ? null
+                : AopUtils.getMostSpecificMethod(invoked, AopProxyUtils.ultimateTargetClass(bean));
+        if (method == null || !AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
+            return false;
+        }
+        listeners.stream()
+                .filter(each -> each.is(method) && each.belongsTo(bean))
+                .findFirst()
+                .orElseThrow(() -> hidden("method " + method, bean))
+                .add(listener);
+        return true;
+    }
+
+    void requireListeners() {
+        listeners.forEach(ListenerMethod::requireListeners);
     }
 
     private List<Schedule> schedules(String bean, Method method, Set<Scheduled> scheduled, String origin) {
@@ -215,7 +263,7 @@ public final class OncePerClusterBeans {
      * @param builder the builder of the first supervisor
      */
     public void registerWith(DistributedSupervisorBuilder builder) {
-        byName.forEach((name, found) -> builder.childType(TYPE + name, found.factory()));
+        byName.forEach((name, found) -> builder.childType(TYPE + name, new UrgentChildren(found.factory())));
     }
 
     /**

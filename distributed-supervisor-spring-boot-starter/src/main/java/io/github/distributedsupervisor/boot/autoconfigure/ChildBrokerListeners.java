@@ -1,0 +1,93 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.listeners.Broker;
+import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Ties the listeners of a child's class, such as {@code @JmsListener}, to each instance. They start after its {@code
+ * onStart} and stop before its state is captured. Spring would keep them running for ever.
+ */
+final class ChildBrokerListeners implements ListenerOwner, SmartInitializingSingleton {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(ChildBrokerListeners.class);
+
+    /** The listeners of the child that this thread creates. */
+    private static final ThreadLocal<List<BrokerListener<?>>> COLLECTED = new ThreadLocal<>();
+
+    private final ConfigurableListableBeanFactory beanFactory;
+
+    ChildBrokerListeners(ConfigurableListableBeanFactory beanFactory) {
+        this.beanFactory = beanFactory;
+    }
+
+    /** Creates a child, and adds its listeners to the list. */
+    static Child collect(List<BrokerListener<?>> listeners, Supplier<Child> creation) {
+        COLLECTED.set(listeners);
+        try {
+            return creation.get();
+        } finally {
+            COLLECTED.remove();
+        }
+    }
+
+    @Override
+    public boolean takes(Object bean, @Nullable Method method, BrokerListener<?> listener) {
+        List<BrokerListener<?>> listeners = COLLECTED.get();
+        return listeners != null && bean instanceof Child && listeners.add(listener);
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
+            Class<?> type = entry.childClass();
+            check(type.getName(), type);
+            for (Method method :
+                    ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
+                check(type.getName() + "." + method.getName(), method);
+            }
+        }
+    }
+
+    private static void check(String place, AnnotatedElement element) {
+        MergedAnnotations annotations =
+                MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+        List<Class<?>> types = annotations.stream()
+                .<Class<?>>map(MergedAnnotation::getType)
+                .distinct()
+                .toList();
+        types.stream()
+                .filter(Broker::isSupported)
+                .forEach(type -> LOGGER.warn(
+                        "{} has @{}. It listens while the child runs, but bypasses the mailbox: it runs on other threads, at the same time as the child's methods. Move it to a bean that calls the child, and add @OncePerCluster there if only one node is to listen.",
+                        place,
+                        type.getSimpleName()));
+        if (!Broker.listens(element) && !annotations.isPresent(EventListener.class)) {
+            types.stream()
+                    .filter(ChildBrokerListeners::registersInstance)
+                    .forEach(type -> LOGGER.warn(
+                            "{} has @{}, which the supervisor cannot stop. It bypasses the mailbox, and may go on calling an instance that has stopped or moved. Move it to a bean that calls the child.",
+                            place,
+                            type.getSimpleName()));
+        }
+    }
+
+    private static boolean registersInstance(Class<?> annotation) {
+        return annotation.getSimpleName().endsWith("Listener")
+                || annotation.getPackageName().equals("org.springframework.integration.annotation");
+    }
+}
