@@ -317,7 +317,7 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public boolean isBusy() {
+    public boolean delaysStop() {
         return turn.get() == Turn.RUNS || awaitsAnswer();
     }
 

@@ -96,7 +96,7 @@ public interface RunningChild {
     }
 
     /** Whether a method runs or an answer is open, so that a stop would have to wait. Any thread. */
-    default boolean isBusy() {
+    default boolean delaysStop() {
         return false;
     }
 

@@ -88,7 +88,7 @@ public final class ChildStops {
 
     /** Reports the children that have not stopped, because the supervisor closes. Any thread. */
     public void reportBusyChildren() {
-        host.all().stream().filter(child -> child.process().isBusy()).forEach(lostStates::stillBusy);
+        host.all().stream().filter(child -> child.process().delaysStop()).forEach(lostStates::stillBusy);
     }
 
     /**
@@ -235,9 +235,9 @@ public final class ChildStops {
         StopReason reason = target == null ? StopReason.NODE_STOPPING : StopReason.HANDOFF;
         Shutdown limits =
                 insist ? limitsFor(child, target) : child.record().spec().shutdown();
-        if (child.process().isBusy()) {
+        if (child.process().delaysStop()) {
             threads.control().after(BUSY_MILLIS, () -> {
-                if (child.process().isBusy()) {
+                if (child.process().delaysStop()) {
                     queue.ended(child.name);
                 }
             });

@@ -93,6 +93,9 @@ class RequestBytesTest {
                 new Sample(new AuditRequest.Compare("coordinator", Map.of("child", 5L), null)),
                 new Sample(new Query.Listing("pre", "in", ChildStatus.RUNNING, "type", true, 10, "after")),
                 new Sample(new Query.Count()),
+                new Sample(new ChildRequest.Update(SPEC, ID, 5)),
+                new Sample(new Query.Declared(5)),
+                new Sample(new Query.Differences()),
                 new Sample(new Query.Inspect("child")),
                 new Sample(new Query.IfLost()));
     }

@@ -160,16 +160,12 @@ class DeclaredChildrenTest {
     }
 
     @Test
-    void warnsWhenRunningChildIsDeclaredDifferently(CapturedOutput output) {
-        when(supervisor.startChildAsync(any())).thenReturn(CompletableFuture.failedFuture(alreadyStarted));
-        when(supervisor.whereis("clerk-1")).thenReturn(Optional.of(info("clerk", ChildStatus.RUNNING)));
-        when(supervisor.whereis("clerk-2")).thenReturn(Optional.of(info("porter", ChildStatus.RUNNING)));
+    void givesItsDeclarationsToTheSupervisor() {
         children = declared(clerk("clerk-1"), clerk("clerk-2"));
 
-        children.start();
+        children.declare();
 
-        await().until(() -> output.toString().contains("it runs as 'porter'"));
-        assertThat(output).doesNotContain("it runs as 'clerk'");
+        verify(operations).declare(argThat(specs -> specs.size() == 2));
     }
 
     private static ChildInfo info(String type, ChildStatus status) {

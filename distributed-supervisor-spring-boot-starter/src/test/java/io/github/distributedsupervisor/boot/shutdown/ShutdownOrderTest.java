@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** At shutdown, web requests end first, then the children move with their state, then Hazelcast ends. */
+/** At shutdown, the children move with their state while web requests can still call them, then Hazelcast ends. */
 @Tag("slow")
 class ShutdownOrderTest {
 
@@ -69,7 +69,7 @@ class ShutdownOrderTest {
     }
 
     @Test
-    void requestsThenChildrenThenHazelcastEnd() throws Exception {
+    void childrenThenRequestsThenHazelcastEnd() throws Exception {
         ConfigurableApplicationContext leaving = start("leaving", WebApplicationType.SERVLET);
         DistributedSupervisor staying =
                 start("staying", WebApplicationType.NONE).getBean(DistributedSupervisor.class);
@@ -85,12 +85,12 @@ class ShutdownOrderTest {
         CompletableFuture<HttpResponse<String>> request = request(page);
         await().until(() -> SEEN.contains("request"));
         CompletableFuture<Void> closing = CompletableFuture.runAsync(leaving::close, task -> new Thread(task).start());
-        await().until(() -> refuses(page));
+        await().until(() -> refuses(page) && SEEN.contains("HANDOFF on leaving"));
         GO_ON.countDown();
         closing.join();
 
         assertThat(request.join().body()).isEqualTo("1");
-        assertThat(SEEN).containsExactly("request", "answer", "HANDOFF on leaving", "Hazelcast shuts down");
+        assertThat(SEEN).containsExactly("request", "HANDOFF on leaving", "answer", "Hazelcast shuts down");
         assertThat(staying.<Integer>call("till", "add")).isEqualTo(2);
     }
 

@@ -1,0 +1,184 @@
+package io.github.distributedsupervisor;
+
+import static io.github.distributedsupervisor.MailerChild.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.operations.SpecDifference;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A second version of an application arrives in a rolling update, or after a stop of all nodes. */
+@Tag("slow")
+class DeclarationsTest {
+
+    private final MemoryStore store = new MemoryStore();
+    private final LogLines log = new LogLines();
+    private Defaults defaults = Defaults.V0_3;
+    private ChildSpec template = ChildSpec.of(MailerChild.class).args("one");
+    private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
+            .store(store)
+            .childType(MailerChild.class)
+            .onDemand(template)
+            .joinLater());
+
+    @AfterEach
+    void stop() {
+        log.close();
+        cluster.close();
+    }
+
+    private DistributedSupervisor deploy(ChildSpec... declared) {
+        DistributedSupervisor supervisor = cluster.add().supervisor();
+        supervisor.operations().declare(List.of(declared));
+        supervisor.join();
+        Stream.of(declared).forEach(spec -> supervisor.getOrStart(spec.name().orElseThrow(), spec));
+        return supervisor;
+    }
+
+    private void stopOldest() {
+        cluster.nodes.remove(0).leave();
+    }
+
+    private String call(String name, String message) {
+        return cluster.first().call(name, message);
+    }
+
+    private void awaitStatus(String name, ChildStatus status) {
+        await().until(() -> cluster.first().whereis(name).orElseThrow().status() == status);
+    }
+
+    private void awaitDifferences(String... names) {
+        await().untilAsserted(() -> assertThat(cluster.first().operations().differences())
+                .extracting(SpecDifference::name)
+                .containsExactly(names));
+    }
+
+    @Test
+    void changesApplyOnlyWhenTheOldNodeIsGoneAndARollbackLosesNothing() {
+        deploy(spec("changed", "one"), spec("removed", "one")).startChild(spec("undeclared", "one"));
+        call("changed", "add");
+        call("removed", "add");
+
+        DistributedSupervisor second = deploy(spec("changed", "two"), spec("added", "two"));
+        awaitDifferences("changed");
+        await().during(TestCluster.SWEEP.multipliedBy(3))
+                .untilAsserted(
+                        () -> assertThat(List.of(call("changed", "get"), call("removed", "get"), call("added", "get")))
+                                .containsExactly("one 1", "one 1", "two 0"));
+        stopOldest();
+
+        await().until(() -> call("changed", "get").equals("two 1"));
+        awaitDifferences("removed");
+        assertThatThrownBy(() -> call("removed", "get")).hasMessageContaining("no longer declared");
+        assertThatThrownBy(() -> second.update(spec("changed", "three")))
+                .hasMessageContaining("follows its declaration");
+        assertThat(call("undeclared", "get")).isEqualTo("one 0");
+
+        deploy(spec("changed", "one"), spec("removed", "one"));
+        awaitStatus("removed", ChildStatus.RUNNING);
+        stopOldest();
+        await().until(() -> call("changed", "get").equals("one 1"));
+        assertThat(call("removed", "get")).isEqualTo("one 1");
+        awaitDifferences("added");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noChildStartsWithAnOutdatedSpecAfterAFullStop(boolean killed) {
+        deploy(spec("changed", "one"), spec("removed", "one"));
+        call("mailer:1", "get");
+        if (killed) {
+            cluster.killAll();
+            cluster.nodes.clear();
+        } else {
+            stopOldest();
+        }
+        MailerChild.STARTS.clear();
+        template = template.args("two");
+
+        deploy(spec("changed", "two"));
+
+        awaitDifferences("removed");
+        awaitStatus("changed", ChildStatus.RUNNING);
+        awaitStatus("mailer:1", ChildStatus.RUNNING);
+        assertThat(MailerChild.STARTS).containsExactlyInAnyOrder("changed two", "mailer:1 two");
+    }
+
+    @Test
+    void templateAppliesToAllItsChildrenButNotToOneWithItsOwnSpec() {
+        deploy().startChild(spec("mailer:own", "own"));
+        IntStream.range(0, 100).forEach(i -> call("mailer:" + i, "add"));
+        template = template.passivateAfter(Duration.ofMillis(1));
+
+        deploy();
+        stopOldest();
+
+        IntStream.range(0, 100).forEach(i -> awaitStatus("mailer:" + i, ChildStatus.PASSIVE));
+        awaitStatus("mailer:own", ChildStatus.RUNNING);
+        assertThat(call("mailer:7", "get")).isEqualTo("one 1");
+        assertThat(call("mailer:own", "get")).isEqualTo("own 0");
+        awaitDifferences();
+    }
+
+    @Test
+    void stoppedChildrenCanRunWithoutADeclarationOrBeTerminated() {
+        deploy(
+                spec("kept", "one"),
+                spec("ended", "one"),
+                spec("mailer:1", "declared").passivateAfter(Duration.ofMillis(1)));
+        call("kept", "add");
+        call("mailer:1", "add");
+        awaitStatus("mailer:1", ChildStatus.PASSIVE);
+        stopOldest();
+        DistributedSupervisor second = deploy();
+        awaitDifferences("ended", "kept", "mailer:1");
+
+        second.update(spec("kept", "one"));
+        assertThat(second.terminateChild("ended")).isTrue();
+
+        assertThat(call("mailer:1", "get")).isEqualTo("one 1");
+        awaitDifferences();
+        assertThat(call("kept", "get")).isEqualTo("one 1");
+    }
+
+    @Test
+    void earlierDefaultsOnlyNameTheDifferencesAndAStepThatWorks() {
+        defaults = Defaults.V0_2;
+        deploy(
+                spec("changed", "one"),
+                spec("removed", "one"),
+                ChildSpec.of(CounterChild.class).name("typed"));
+        call("changed", "add");
+        call("mailer:1", "add");
+        stopOldest();
+        template = template.passivateAfter(Duration.ofHours(1));
+
+        DistributedSupervisor second =
+                deploy(spec("changed", "secret").answers(IllegalArgumentException.class), spec("typed", "one"));
+
+        awaitDifferences("changed", "mailer:1", "removed", "typed");
+        assertThat(call("changed", "get")).isEqualTo("one 1");
+        assertThat(call("removed", "get")).isEqualTo("one 0");
+        assertThat(log.with("'changed' differs"))
+                .singleElement()
+                .asString()
+                .contains("args", "answers", "update", "v0.3")
+                .doesNotContain("secret");
+        assertThat(log.with("passivateAfter none instead of PT1H")).hasSize(1);
+        assertThat(log.with("type counter instead of mailer")).hasSize(1);
+
+        assertThat(second.operations().applyDeclaration("changed")).isTrue();
+        assertThat(second.operations().applyDeclaration("mailer:1")).isTrue();
+        assertThat(call("changed", "get")).isEqualTo("secret 1");
+        awaitDifferences("removed", "typed");
+    }
+}
