@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.io.IOException;
@@ -34,14 +35,14 @@ public final class StateSamples {
      * @param file the file, which is text
      * @param child a child whose state has all kinds of values that real ones have
      * @param messagePackages the packages whose classes the state may contain, besides that of the child
+     * @throws io.github.distributedsupervisor.exception.InvalidMessageException when the state cannot be saved, or would
+     *     not be read back equal
      */
     public static void keep(Path file, Stateful<?> child, String... messagePackages) {
         if (Files.exists(file)) {
             return;
         }
-        MessageCodec codec = codecOf(child, messagePackages);
-        byte[] state = CapturedState.capture(child, codec);
-        CapturedState.requireReadable(child, state, codec);
+        byte[] state = CapturedState.captureChecked(child, codecOf(child, true, messagePackages), bytes -> false);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(file, Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(state) + "\n");
@@ -62,18 +63,39 @@ public final class StateSamples {
      * @throws AssertionError when the child cannot read the state; it says why
      */
     public static <C extends Stateful<?>> C assertRestores(Path file, C child, String... messagePackages) {
+        return restored(file, child, codecOf(child, false, messagePackages));
+    }
+
+    /**
+     * Like {@link #assertRestores}, as a node with {@code strict-values} would. It also fails when a saved field is dropped
+     * without {@code @RemovedFields}, or when the value of a new field would have to be guessed.
+     *
+     * @param file what {@link #keep} has written
+     * @param child a new child
+     * @param messagePackages the packages whose classes the state may contain, besides that of the child
+     * @param <C> the class of the child
+     * @return the child, so that the test can check its values
+     * @throws AssertionError when the child cannot read the state; it says why
+     */
+    public static <C extends Stateful<?>> C assertRestoresStrictly(Path file, C child, String... messagePackages) {
+        return restored(file, child, codecOf(child, true, messagePackages));
+    }
+
+    private static <C extends Stateful<?>> C restored(Path file, C child, MessageCodec codec) {
         try {
             byte[] state = Base64.getMimeDecoder().decode(Files.readAllBytes(file));
-            CapturedState.restore((Stateful<?>) child, state, true, codecOf(child, messagePackages));
+            CapturedState.restore((Stateful<?>) child, state, true, codec);
             return child;
         } catch (IOException | RuntimeException e) {
             throw new AssertionError(child.getClass().getName() + " cannot read the state in " + file + ": " + e, e);
         }
     }
 
-    private static MessageCodec codecOf(Stateful<?> child, String... messagePackages) {
+    private static MessageCodec codecOf(Stateful<?> child, boolean strict, String... messagePackages) {
         Set<String> packages = new HashSet<>(List.of(messagePackages));
         packages.add(child.getClass().getPackageName());
-        return new DefaultCodec(child.getClass().getClassLoader(), packages);
+        DefaultCodec codec = new DefaultCodec(child.getClass().getClassLoader(), packages);
+        codec.follow(ValueRules.standalone(strict));
+        return codec;
     }
 }

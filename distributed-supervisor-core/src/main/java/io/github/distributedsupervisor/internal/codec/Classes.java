@@ -1,23 +1,14 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.Refusals;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiPredicate;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.fory.resolver.TypeResolver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,36 +17,26 @@ import org.slf4j.LoggerFactory;
 /** Finds today's class for a name or a {@link Shape} in the bytes. Only allowed classes are loaded. Any thread. */
 final class Classes {
 
-    /** Lines of the form {@code old.Name=new.Name}, for classes or packages. */
-    static final String RENAMED = "META-INF/distributed-supervisor/renamed-classes.properties";
-
     private static final Logger LOG = LoggerFactory.getLogger(Classes.class);
     /** Limits the cache, because its keys come from the network. */
     private static final int MANY = 10_000;
 
-    /** How to read the objects of one shape. It also gives their new fields a value. */
-    record Plan(Mapping mapping, Map<Member, Supplier<@Nullable Object>> initialValues) {}
+    /** How to read the objects of one shape. It has initial values if the class has gained fields. */
+    record Plan(Mapping mapping, @Nullable InitialValues initialValues) {}
+
+    final Renames renames;
+    final Copies copies;
 
     private final AllowedTypes allowed;
-    private final BiPredicate<Object, Object> same;
-    private final Properties renamed = new Properties();
+
     private final Map<String, Plan> plans = new ConcurrentHashMap<>();
     private final Map<String, Class<?>> loaded = new ConcurrentHashMap<>();
     private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
 
-    /** @param same whether two values have the same content */
-    Classes(ClassLoader loader, AllowedTypes allowed, BiPredicate<Object, Object> same) {
+    Classes(Renames renames, AllowedTypes allowed, Copies copies) {
+        this.renames = renames;
         this.allowed = allowed;
-        this.same = same;
-        try {
-            for (URL file : Collections.list(loader.getResources(RENAMED))) {
-                try (Reader reader = new InputStreamReader(file.openStream(), StandardCharsets.UTF_8)) {
-                    renamed.load(reader);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + RENAMED, e);
-        }
+        this.copies = copies;
     }
 
     /** Throws {@link Unfit} when the class is missing or not allowed. */
@@ -71,7 +52,7 @@ final class Classes {
     }
 
     private Class<?> find(String savedName, TypeResolver resolver) {
-        String name = nameOfToday(savedName);
+        String name = renames.nameOfToday(savedName);
         if (!allowed.allows(name)) {
             throw new Unfit(Refusals.ofClass(name));
         }
@@ -79,25 +60,19 @@ final class Classes {
             return resolver.loadClass(name);
         } catch (IllegalStateException | LinkageError e) {
             throw new Unfit(
-                    "this node does not have the class " + name + ". If the class is new, run the same version of the"
+                    "this node does not have the class " + name
+                            + (name.equals(savedName) ? "" : ", to which " + savedName + " is renamed")
+                            + ". If the class is new, run the same version of the"
                             + " application on all nodes before you use it. If it was renamed or moved, add the line "
-                            + savedName + "=<its new name> to " + RENAMED,
+                            + savedName + "=<its new name> to " + Renames.FILE,
                     e,
                     false);
         }
     }
 
-    /** The longest name in the file counts, so that a package or an outer class renames all that it contains. */
-    private String nameOfToday(String name) {
-        int from = name.startsWith("[") ? name.indexOf('L') + 1 : 0;
-        for (int end = name.length(); end > from && !renamed.isEmpty(); end--) {
-            boolean boundary = end == name.length() || ".$;".indexOf(name.charAt(end)) >= 0;
-            String today = boundary ? renamed.getProperty(name.substring(from, end)) : null;
-            if (today != null) {
-                return name.substring(0, from) + today.strip() + name.substring(end);
-            }
-        }
-        return name;
+    static String lacksConstant(String className, String name) {
+        return className + " has no constant " + name + " on this node. If it is new, use it only when all"
+                + " nodes have it. If it was renamed or replaced, put @FormerName(\"" + name + "\") on its successor";
     }
 
     /** Throws {@link Unfit} when the class is missing or not allowed. */
@@ -109,7 +84,10 @@ final class Classes {
             if (Layout.isOfJdk(type) || type.isArray() || Enum.class.isAssignableFrom(type)) {
                 throw new Unfit(type.getName() + " was written as an object with fields, but is none");
             }
-            plan = plan(new Mapping(shape, Layout.of(type)));
+            Mapping mapping = new Mapping(shape, Layout.of(type), renames);
+            plan = new Plan(
+                    mapping,
+                    mapping.added.isEmpty() || mapping.problem != null ? null : new InitialValues(mapping, copies));
             if (plans.size() < MANY) {
                 plans.put(shapeText, plan);
             }
@@ -122,8 +100,9 @@ final class Classes {
      * null when they can.
      */
     @Nullable
-    String problemOfEarlier(Shape saved, Class<?> type) {
-        Mapping mapping = new Mapping(saved, Layout.of(type));
+    String problemOfEarlier(Shape saved, Class<?> type, Consumer<Change> losses) {
+        Mapping mapping = new Mapping(saved, Layout.of(type), renames);
+        Stream.of(mapping.losses).filter(Objects::nonNull).forEach(losses);
         String problem =
                 mapping.problemWithoutFormerNames("it was written in the format of an earlier release; keep the"
                         + " old name until all nodes are upgraded and all records are converted");
@@ -140,39 +119,5 @@ final class Classes {
                 type.getName(),
                 member.slot().name(),
                 Types.zero(member.field().getType()));
-    }
-
-    private Plan plan(Mapping mapping) {
-        Map<Member, Supplier<@Nullable Object>> initialValues = new LinkedHashMap<>();
-        if (mapping.problem != null) {
-            return new Plan(mapping, initialValues);
-        }
-        Class<?> type = mapping.layout.type;
-        for (Member member : mapping.added.isEmpty() || mapping.layout.hasPlainConstructor()
-                ? Collections.<Member>emptyList()
-                : mapping.added) {
-            Supplier<@Nullable Object> initial = InitialValues.of(type, member, same);
-            if (initial != null) {
-                initialValues.put(member, initial);
-                LOG.warn(
-                        "{} was written without its field '{}', which gets the value that a constructor gives it for"
-                                + " made-up arguments. If that value depends on them, convert the state in upgradeState",
-                        type.getName(),
-                        member.slot().name());
-            } else {
-                warnOfZero(type, member);
-            }
-        }
-        if (!mapping.dropped().isEmpty() && !mapping.added.isEmpty()) {
-            LOG.warn(
-                    "{} was written with the fields {}, whose values are dropped, and without {}",
-                    type.getName(),
-                    LogText.of(mapping.dropped().stream()
-                            .map(Shape.Slot::name)
-                            .toList()
-                            .toString()),
-                    mapping.added.stream().map(member -> member.slot().name()).toList());
-        }
-        return new Plan(mapping, initialValues);
     }
 }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.transport.AllowedTypes;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class DefaultCodec implements StateCodec {
     private final GraphCodec graphs;
     private final Set<Class<?>> inspected = ConcurrentHashMap.newKeySet();
     private volatile BooleanSupplier allReadNewest = () -> true;
+    private volatile ValueRules rules = ValueRules.standalone(false);
 
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public DefaultCodec(ClassLoader loader, Set<String> packages) {
@@ -36,7 +39,14 @@ public final class DefaultCodec implements StateCodec {
         this.graphs = new GraphCodec(loader, AllowedTypes.ofFormat7(packages));
     }
 
-    /** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */
+    public void follow(ValueRules newRules) {
+        this.rules = newRules;
+    }
+
+    /** Whether two values are equal by what is saved of them, whatever their {@code equals} says. */
+public boolean areSame(@Nullable Object one, @Nullable Object other) { return graphs.areSame(one, other); }
+
+/** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */
     public void writesNewestWhen(BooleanSupplier allRead) {
         this.allReadNewest = allRead;
     }
@@ -55,7 +65,7 @@ public final class DefaultCodec implements StateCodec {
         if (!isEarlier(bytes, 0)) {
             return bytes;
         }
-        byte[] newest = graphs.encode(Objects.requireNonNull(decode(bytes)));
+        byte[] newest = encodeNewest(Objects.requireNonNull(decode(bytes)), Purpose.MESSAGE);
         decode(newest);
         return newest;
     }
@@ -66,14 +76,28 @@ public final class DefaultCodec implements StateCodec {
         if (simple != null) {
             return simple;
         }
-        return writesNewest() ? graphs.encode(Objects.requireNonNull(value)) : encodeEarlier(value);
+        return writesNewest()
+                ? encodeNewest(Objects.requireNonNull(value), Purpose.MESSAGE)
+                : WriteLimit.apply(rules.limits(), () -> encodeEarlier(value));
+    }
+
+    @Override
+    public byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked) {
+        return writesNewest() && !Types.isSimple(state)
+                ? encodeNewest(state, new Purpose(true, expected, checked))
+                : null;
+    }
+
+    private byte[] encodeNewest(Object value, Purpose purpose) {
+        return WriteLimit.apply(rules.limits(), () -> graphs.encode(value, purpose, rules));
     }
 
     private byte[] encodeEarlier(@Nullable Object value) {
         try {
             return earlier.encode(value);
         } catch (InvalidMessageException e) {
-            graphs.encode(Objects.requireNonNull(value)); // it explains better what can never be encoded
+            // it explains better what can never be encoded
+            graphs.encode(Objects.requireNonNull(value), Purpose.MESSAGE, rules);
             throw new InvalidMessageException(
                     "this " + value.getClass().getTypeName() + " needs format " + FORMAT + ", which the cluster does"
                             + " not write until all its nodes are upgraded. In the earlier format: " + e.getMessage(),
@@ -83,7 +107,7 @@ public final class DefaultCodec implements StateCodec {
 
     @Override
     public Supplier<byte[]> encodeAhead(Object value) {
-        byte[] newest = graphs.encode(value);
+        byte[] newest = encodeNewest(value, Purpose.MESSAGE);
         try {
             byte[] old = earlier.encode(value);
             return () -> writesNewest() ? newest : old;
@@ -94,41 +118,59 @@ public final class DefaultCodec implements StateCodec {
 
     @Override
     public void check(Object immutable) {
-        if (!earlier.isAlwaysAllowed(immutable.getClass())) {
+        if (!earlier.isAlwaysAllowed(immutable.getClass()) || !survivesItsConstructors(immutable, 0)) {
             encode(immutable);
         }
     }
 
+    /** Whether each record in an immutable value keeps its components when it is made again. Much faster than a copy. */
+    private static boolean survivesItsConstructors(@Nullable Object immutable, int depth) {
+        if (!(immutable instanceof Record) || depth > Nesting.DEEPEST) {
+            return true;
+        }
+        Layout layout = Layout.of(immutable.getClass());
+        for (Member member : layout.members) {
+            if (member.slot().isComposed()
+                    && !survivesItsConstructors(member.access().get(immutable), depth + 1)) {
+                return false;
+            }
+        }
+        return !layout.readingRunsCode || ObjectBuilder.rebuildsEqual(layout, immutable);
+    }
+
     @Override
     public @Nullable Object decode(byte[] bytes) {
-        Decoded decoded = decodeLeniently(bytes, Object.class);
+        Changes changes = Changes.ofMessage(rules);
+        Decoded decoded = read(bytes, changes);
         if (decoded.problem() != null) {
             throw new InvalidMessageException("cannot decode a message: " + decoded.problem(), null);
         }
+        changes.report();
         return decoded.value();
     }
 
     @Override
     public Decoded decodeLeniently(byte[] bytes, Type expected) {
-        Decoded decoded = bytes.length > 0 && bytes[0] == GraphCodec.MARK ? graphs.decode(bytes) : decodeEarlier(bytes);
-        if (decoded.problem() != null || expected == Object.class) {
-            return decoded;
-        }
-        Object value = Types.converted(decoded.value(), Types.raw(expected));
-        String misfit = Types.misfit(value, expected);
-        return new Decoded(
-                value,
-                misfit == null ? null : "it has " + misfit + ", which a " + expected.getTypeName() + " cannot hold");
+        Changes changes = Changes.ofState(rules);
+        Decoded decoded = Types.fitted(read(bytes, changes), expected);
+        changes.report();
+        return decoded;
     }
 
-    private Decoded decodeEarlier(byte[] bytes) {
+    private Decoded read(byte[] bytes, Changes changes) {
+        return bytes.length > 0 && bytes[0] == GraphCodec.MARK
+                ? graphs.decode(bytes, changes)
+                : decodeEarlier(bytes, changes);
+    }
+
+    private Decoded decodeEarlier(byte[] bytes, Changes changes) {
         List<String> problems = new ArrayList<>();
-        Object value = earlier.decode(bytes, (type, fields) -> checkEarlier(type, fields, problems));
+        Object value = earlier.decode(bytes, (type, fields) -> checkEarlier(type, fields, problems, changes));
         return new Decoded(value, problems.isEmpty() ? null : problems.get(0));
     }
 
     /** Fory gives a renamed field no value, and does not say so. */
-    private void checkEarlier(Class<?> type, List<Descriptor> fields, List<String> problems) {
+    private void checkEarlier(Class<?> type, List<Descriptor> fields, List<String> problems, Changes changes) {
         if (Layout.isOfJdk(type) || type.isArray() || type.isEnum() || Layout.writesItself(type)) {
             return;
         }
@@ -138,7 +180,12 @@ public final class DefaultCodec implements StateCodec {
             String name = field.getField() != null ? field.getField().getName() : field.getName();
             slots.add(Shape.Slot.of(Layout.uniqueName(name, names), field.getRawType(), field.getRawType(), List.of()));
         }
-        String problem = graphs.classes().problemOfEarlier(new Shape(type.getName(), List.of(), slots), type);
+        List<Change> losses = new ArrayList<>();
+        String problem =
+                graphs.classes().problemOfEarlier(new Shape(type.getName(), List.of(), slots), type, losses::add);
+        for (Change loss : losses) {
+            problem = problem != null ? problem : changes.add(loss);
+        }
         if (problem != null) {
             problems.add(problem);
         }
@@ -161,7 +208,10 @@ public final class DefaultCodec implements StateCodec {
             return null; // it may have no state before its first message
         }
         try {
-            decode(encode(state));
+            byte[] bytes = encode(state);
+            if (bytes.length <= rules.limits().state()) { // a larger one is refused when it is saved
+                decode(bytes);
+            }
             return null;
         } catch (InvalidMessageException e) {
             return e.getMessage();

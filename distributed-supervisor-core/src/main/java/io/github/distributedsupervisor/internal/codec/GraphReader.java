@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,13 @@ final class GraphReader extends ReadObjects {
 
     private IdentityHashMap<Object, String> problems = new IdentityHashMap<>(1);
     private @Nullable Cycles cycles;
+    private @Nullable Changes changes;
+
+    /** The innermost object that Fory is reading. */
+    private @Nullable SelfWritten selfWritten;
+
+    /** The elements of lists that repeat one element. They need no memory until code of the application copies them. */
+    private long repeated;
     /** How many references to unfinished objects were read. */
     private int backwards;
 
@@ -51,19 +59,32 @@ final class GraphReader extends ReadObjects {
                 fory.getConfig(), new Generics(), resolver, this, new MetaStringReader(resolver.getSharedRegistry()));
     }
 
-    Decoded read(MemoryBuffer buffer) {
+    /** Reads a value. The reader knows its objects until {@link #finish}. */
+    Decoded read(MemoryBuffer buffer, Changes found) {
+        changes = found;
         context.prepare(buffer, null, false);
-        try {
-            Object value = next();
-            if (buffer.remaining() > 0) {
-                throw new Unfit("the bytes are damaged");
-            }
-            if (cycles != null) {
-                cycles.complete();
-            }
-            return new Decoded(value, problemOf(value));
-        } finally {
-            context.reset();
+        Object value = next();
+        if (buffer.remaining() > 0) {
+            throw new Unfit("the bytes are damaged");
+        }
+        if (cycles != null) {
+            cycles.complete();
+        }
+        return new Decoded(value, problemOf(value));
+    }
+
+    void finish() {
+        context.reset();
+    }
+
+    private Changes changes() {
+        return Objects.requireNonNull(changes);
+    }
+
+    @Override
+    void created(int id, @Nullable Object object) {
+        if (selfWritten != null) {
+            selfWritten.created(id, object);
         }
     }
 
@@ -87,7 +108,8 @@ final class GraphReader extends ReadObjects {
     Object readForFory(byte tag) {
         Object value = readOwn(tag);
         String problem = problemOf(value);
-        if (value instanceof Later || problem != null) {
+        if (value instanceof Later
+                || (problem != null && (selfWritten == null || !selfWritten.takesPartWith(problem)))) {
             throw problem != null ? new Unfit(problem) : Cycles.unbreakable("a class that serializes itself");
         }
         return value;
@@ -176,20 +198,32 @@ final class GraphReader extends ReadObjects {
         return saved(
                 className,
                 Map.of("name", name),
-                type instanceof Unfit missing
-                        ? missing.getMessage()
-                        : className + " has no constant " + name + " on this node. If it is new, use it only when all"
-                                + " nodes have it. If it was renamed or replaced, put @FormerName(\"" + name
-                                + "\") on its successor");
+                type instanceof Unfit missing ? missing.getMessage() : Classes.lacksConstant(className, name));
     }
 
     private Object readSelfWritten(int id, String shape) {
-        String problem = classes.planFor(shape, resolver).mapping().problemOfSelfWritten();
-        if (problem != null) {
-            throw new Unfit(problem);
-        }
+        Plan plan = classes.planFor(shape, resolver);
+        SelfWritten outer = selfWritten;
+        SelfWritten current = new SelfWritten(id, plan, changes());
+        selfWritten = current;
         preserveRefId(id);
-        return context.readNonRef();
+        Object value = current.read(context);
+        selfWritten = outer;
+        String problem = current.problem();
+        return problem != null ? withProblem(value, problem) : singletonFor(value, plan.mapping().layout);
+    }
+
+    private Object singletonFor(Object copy, Layout layout) {
+        Singleton singleton = layout.singleton;
+        if (singleton == null) {
+            return copy;
+        }
+        if (singleton.kind() == Singleton.Kind.KOTLIN_CONSTANT || classes.copies.areSame(singleton.instance(), copy)) {
+            return singleton.instance();
+        }
+        String problem =
+                singleton.kind() == Singleton.Kind.JAVA ? null : changes().add(singleton.changeOfCopy());
+        return problem == null ? copy : withProblem(copy, problem);
     }
 
     private Object readObject(int id, Object plan) {
@@ -197,6 +231,14 @@ final class GraphReader extends ReadObjects {
             return readSaved(id, missing.shape(), missing.why());
         }
         Mapping mapping = ((Plan) plan).mapping();
+        Singleton singleton = mapping.layout.singleton;
+        if (singleton != null
+                && singleton.kind() == Singleton.Kind.KOTLIN_CONSTANT
+                && mapping.problem == null
+                && Arrays.stream(mapping.losses).allMatch(Objects::isNull)) {
+            mapping.saved.slots().forEach(slot -> next(slot.primitive())); // its constructor must not run again
+            return singleton.instance();
+        }
         return mapping.problem != null ? readSaved(id, mapping.saved, mapping.problem) : readFields(id, (Plan) plan);
     }
 
@@ -226,15 +268,33 @@ final class GraphReader extends ReadObjects {
         int before = backwards;
         @Nullable Object[] values = new Object[mapping.targets.length];
         String problem = builder.problem();
+        InitialValues initialValues = plan.initialValues();
+        BitSet incomplete = initialValues == null ? null : new BitSet();
         for (int i = 0; i < values.length; i++) {
-            values[i] = next(mapping.saved.slots().get(i).primitive());
+            Shape.Slot slot = mapping.saved.slots().get(i);
+            int beforeField = backwards;
+            values[i] = next(slot.primitive());
+            Change loss = mapping.losses[i];
             if (problem == null && mapping.targets[i] != null) {
                 problem = builder.set(i, values[i], problemOf(values[i]));
+            } else if (problem == null && loss != null) {
+                problem = changes().addLoss(loss, slot, values[i]);
             }
+            if (incomplete != null) {
+                incomplete.set(i, backwards != beforeField);
+            }
+        }
+        if (repeated > 0 && (mapping.layout.readingRunsCode || initialValues != null)) {
+            context.reserveGraphMemory(4 * repeated);
+            repeated = 0;
+        }
+        if (problem == null && initialValues != null && incomplete != null) {
+            builder.initialize(initialValues, incomplete, changes());
+            problem = builder.problem();
         }
         Object built = problem == null ? builder.build(backwards != before) : null;
         if (built != null) {
-            return built;
+            return singletonFor(built, mapping.layout);
         }
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < values.length; i++) {
@@ -251,7 +311,13 @@ final class GraphReader extends ReadObjects {
         }
         String problem = firstProblem(parts);
         if (!form.filled()) {
+            repeated += JdkForms.repeatedBy(form, parts);
             return made(form, parts, problem, backwards != before);
+        }
+        if (form.name().equals(JdkForms.ARRAY)
+                && parts[1] instanceof Integer length
+                && length > context.getBuffer().remaining()) {
+            throw new Unfit("the bytes are damaged");
         }
         context.reserveGraphMemory(JdkForms.bytesReservedBy(form, parts));
         Object container = problem == null ? form.make().apply(parts) : null;
@@ -358,5 +424,7 @@ final class GraphReader extends ReadObjects {
         problems = problems.isEmpty() ? problems : new IdentityHashMap<>(1);
         cycles = null;
         backwards = 0;
+        selfWritten = null;
+        repeated = 0;
     }
 }

@@ -2,11 +2,11 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.codec.Ways.Way;
-import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.fory.Fory;
 import org.apache.fory.context.MetaStringWriter;
@@ -31,7 +31,9 @@ final class GraphWriter implements RefWriter {
     /** Each name is one object, which its class, layout or form keeps. */
     private final Numbers names = new Numbers();
 
-    private boolean doubtful;
+    private Set<Class<?>> unusedReplacers = Set.of();
+    private boolean mayBeUnreadable;
+    private boolean mayChange;
 
     GraphWriter(Fory fory, Ways ways) {
         this.ways = ways;
@@ -39,19 +41,38 @@ final class GraphWriter implements RefWriter {
                 fory.getConfig(), new Generics(), fory.getTypeResolver(), this, new MetaStringWriter());
     }
 
-    /** Returns whether only reading shows that the bytes can be read: with a cycle, or a class that writes itself. */
-    boolean write(Object value, MemoryBuffer buffer) {
+    /**
+     * Writes a value. The writer knows its objects until {@link #finish}.
+     *
+     * @param byFields the classes whose {@code writeReplace} is left out
+     */
+    void write(Object value, MemoryBuffer buffer, Set<Class<?>> byFields) {
+        unusedReplacers = byFields;
         context.prepare(buffer, null);
-        try {
-            context.writeRef(value);
-            if (!viewed.isEmpty() && viewed.stream().anyMatch(map -> ids.of(map) >= 0)) {
-                throw new Unfit("it contains a map and also a view of it, such as its keySet(), which would no longer"
-                        + " follow the map; keep only the map, or copy the view");
-            }
-            return doubtful;
-        } finally {
-            context.reset();
+        context.writeRef(value);
+        if (!viewed.isEmpty() && viewed.stream().anyMatch(map -> ids.of(map) >= 0)) {
+            throw new Unfit("it contains a map and also a view of it, such as its keySet(), which would no longer"
+                    + " follow the map; keep only the map, or copy the view");
         }
+    }
+
+    /** Whether the value has a cycle, or a class that serializes itself. */
+    boolean mayBeUnreadable() {
+        return mayBeUnreadable;
+    }
+
+    boolean mayChange() {
+        return mayChange;
+    }
+
+    /** The number of an object, which the reader gives its copy; -1 when it has none. */
+    int idOf(Object written) {
+        return ids.of(written);
+    }
+
+    void finish() {
+        context.reset();
+        context.getGenerics().reset(); // after a failure, Fory would apply them to the next value
     }
 
     @Override
@@ -66,13 +87,14 @@ final class GraphWriter implements RefWriter {
         }
         int earlier = ids.of(value);
         if (earlier >= 0) {
-            doubtful |= nesting.isUnfinished(earlier);
+            mayBeUnreadable |= nesting.isUnfinished(earlier);
             buffer.writeByte(Fory.REF_FLAG);
             buffer.writeVarUInt32(earlier);
             return true;
         }
         int id = ids.add(value);
         Way way = ways.of(value.getClass());
+        mayChange |= way.mayChange();
         if (way.tag() == Ways.BY_FORY || (value instanceof Class<?> type && type.isPrimitive())) {
             buffer.writeByte(Fory.REF_VALUE_FLAG);
             return false;
@@ -83,7 +105,7 @@ final class GraphWriter implements RefWriter {
         return true;
     }
 
-    private static boolean hasNoIdentity(Object value) {
+    static boolean hasNoIdentity(Object value) {
         return value instanceof String
                 || value instanceof UUID
                 || value instanceof Instant
@@ -108,15 +130,23 @@ final class GraphWriter implements RefWriter {
                 || (layout.members.isEmpty() && value == layout.constants.get(Layout.SINGLETON))) {
             writeHead(buffer, Tag.CONSTANT, layout.type.getName());
             context.writeString(value instanceof Enum<?> constant ? constant.name() : Layout.SINGLETON);
+        } else if (way.tag() == Tag.OBJECT || isWrittenByFields(layout)) {
+            writeHead(buffer, Tag.OBJECT, layout.shapeText);
+            writeFields(value, layout);
         } else {
-            writeHead(buffer, way.tag(), layout.shapeText);
-            if (way.tag() == Tag.SELF_WRITTEN) {
-                doubtful = true;
+            writeHead(buffer, Tag.SELF_WRITTEN, layout.shapeText);
+            mayBeUnreadable = true;
+            try {
                 context.writeNonRef(value);
-            } else {
-                writeFields(value, layout);
+            } catch (Exception e) { // Fory throws checked ones too
+                throw Failures.inside(layout.type, e);
             }
         }
+    }
+
+    private boolean isWrittenByFields(Layout layout) {
+        Class<?> replacer = layout.hooks.optionalReplacer();
+        return replacer != null && unusedReplacers.contains(replacer);
     }
 
     private void writeJdk(MemoryBuffer buffer, Object value, JdkForm form) {
@@ -160,7 +190,7 @@ final class GraphWriter implements RefWriter {
         if (failure instanceof Unfit unfit && unfit.isLocated()) {
             return unfit;
         }
-        String why = failure instanceof Unfit ? failure.getMessage() : Refusals.reasonOf(failure);
+        String why = Failures.reasonOf(failure);
         return new Unfit("in the field '" + field + "' of " + type + ": " + why, failure, true);
     }
 
@@ -212,6 +242,7 @@ final class GraphWriter implements RefWriter {
         names.clear();
         nesting.clear();
         viewed.clear();
-        doubtful = false;
+        mayBeUnreadable = false;
+        mayChange = false;
     }
 }

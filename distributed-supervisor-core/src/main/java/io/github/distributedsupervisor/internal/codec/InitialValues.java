@@ -1,114 +1,208 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
-import java.lang.reflect.Constructor;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.function.BiPredicate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Finds the initial value of a new field in a class without a constructor without parameters. Java runs initializers
- * only in constructors, so one is called with small and with large made-up arguments. A value that all these objects have
- * is taken not to depend on the arguments.
+ * Finds the values of the fields that a class has gained. Java runs initializers only in constructors, so one is called
+ * with the saved values, and the new fields are taken from the object that it makes. A call <i>fits</i> if that object has
+ * each argument in the field from which it came. Any thread.
  */
 final class InitialValues {
 
-    private static final int DEEPEST = 3;
+    private static final Logger LOG = LoggerFactory.getLogger(InitialValues.class);
 
-    private InitialValues() {}
+    /** An object that a call has made, and the number of saved values that it has. */
+    private record Made(ConstructorCall call, Map<Member, @Nullable Object> arguments, Object object, int matches) {}
+
+    private final Layout layout;
+    private final List<Member> added;
+    private final Copies copies;
+    private final List<ConstructorCall> calls;
+    private final boolean hasPlainConstructor;
+    private final Map<Member, Method> lombokDefaults = new HashMap<>();
+    private final Map<Member, Optional<Supplier<@Nullable Object>>> guesses = new ConcurrentHashMap<>();
+    private final Set<Member> warned = ConcurrentHashMap.newKeySet();
+
+    InitialValues(Mapping mapping, Copies copies) {
+        this.layout = mapping.layout;
+        this.added = mapping.added;
+        this.copies = copies;
+        this.hasPlainConstructor = layout.hasPlainConstructor();
+        this.calls = ConstructorCall.allOf(layout).stream()
+                .filter(call -> !layout.isRecord
+                        || call.withDefaults() != null
+                        || !call.fields().containsAll(added))
+                .sorted(Comparator.comparingLong(call -> added.stream()
+                        .filter(member -> leavesOpen(call, member))
+                        .count()))
+                .toList();
+        for (Member member : added) {
+            Stream.of(member.field().getDeclaringClass().getDeclaredMethods())
+                    .filter(method ->
+                            method.getName().equals("$default$" + member.field().getName())
+                                    && method.trySetAccessible())
+                    .forEach(method -> lombokDefaults.put(member, method));
+        }
+    }
+
+    /** Whether the caller of the constructor has to give the field its value. */
+    private static boolean leavesOpen(ConstructorCall call, Member member) {
+        return call.withDefaults() == null && call.fields().contains(member);
+    }
 
     /**
-     * Finds the initial value of a field.
+     * Finds the values for one object.
      *
-     * @param same whether two values have the same content
-     * @return gives a new value each time; null when the field has no known initial value
+     * @param saved the saved values that are completely read
+     * @param guess whether a constructor may be called with made-up arguments
+     * @param doubts gets each field whose value is guessed or not known
+     * @return the values; a field that is missing there stays as it is
      */
-    static @Nullable Supplier<@Nullable Object> of(Class<?> type, Member member, BiPredicate<Object, Object> same) {
-        for (Constructor<?> constructor : constructorsOf(type)) {
-            Object one = trial(constructor, 1, member);
-            Object other = trial(constructor, 2, member);
-            Object third = trial(constructor, 3, member); // a constructor may reject what is this large
-            if (one != null
-                    && other != null
-                    && !Objects.equals(one, Types.zero(member.field().getType()))
-                    && same.test(one, other)
-                    && (third == null || same.test(one, third))) {
-                return one == other || member.field().getType().isPrimitive()
-                        ? () -> one
-                        : () -> trial(constructor, 1, member);
+    Map<Member, @Nullable Object> of(Map<Member, @Nullable Object> saved, boolean guess, Consumer<Change> doubts) {
+        Object plain = hasPlainConstructor ? layout.instantiator().newInstance() : null;
+        Map<Member, @Nullable Object> values = new HashMap<>();
+        lombokDefaults.forEach((member, method) -> {
+            if (plain == null || member.isEmptyIn(plain)) {
+                values.put(member, defaultOf(method));
+            }
+        });
+        List<Member> open =
+                added.stream().filter(member -> !values.containsKey(member)).toList();
+        Map<Member, @Nullable Object> known = new HashMap<>(saved);
+        known.putAll(values);
+        Made made = open.stream()
+                        .anyMatch(member ->
+                                plain == null || member.isEmptyIn(plain) || contradicts(plain, saved.keySet(), saved))
+                ? bestFor(known)
+                : null;
+        for (Member member : open) {
+            if (made != null && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
+                values.put(member, valueIn(made, member, known));
+            } else if (plain == null) {
+                values.put(member, fallback(member, made != null || layout.isRecord, guess, doubts));
+            } else if (layout.serializesItself) {
+                values.put(member, member.access().get(plain)); // Java serialization runs no constructor
             }
         }
-        return null;
+        return values;
     }
 
-    private static @Nullable Object trial(Constructor<?> constructor, int round, Member member) {
-        Object object = construct(constructor, round, DEEPEST);
-        return object == null ? null : member.access().get(object);
+    private static boolean givesValue(Made made, Member member) {
+        return !leavesOpen(made.call(), member) || !member.isEmptyIn(made.object());
     }
 
-    private static @Nullable Object construct(Constructor<?> constructor, int round, int depth) {
-        Object[] arguments = Stream.of(constructor.getParameterTypes())
-                .map(type -> madeUp(type, round, depth))
-                .toArray();
+    /** A constructor without parameters may exist only for a framework, or pass values of its own to another one. */
+    private boolean isBetterThan(Object plain, Made made, Member member, Map<Member, @Nullable Object> saved) {
+        return !leavesOpen(made.call(), member)
+                && (member.isEmptyIn(plain) || contradicts(plain, made.call().fields(), saved));
+    }
+
+    private boolean contradicts(Object plain, Collection<Member> fields, Map<Member, @Nullable Object> saved) {
+        return fields.stream()
+                .anyMatch(field -> saved.containsKey(field)
+                        && !field.slot().isComposed()
+                        && !field.isEmptyIn(plain)
+                        && !copies.areSame(saved.get(field), field.access().get(plain)));
+    }
+
+    private static @Nullable Object defaultOf(Method method) {
         try {
-            return constructor.newInstance(arguments);
-        } catch (ReflectiveOperationException | RuntimeException e) {
+            return method.invoke(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the initializer of a field has failed", e.getCause());
+        }
+    }
+
+    private @Nullable Made bestFor(Map<Member, @Nullable Object> known) {
+        Made best = null;
+        for (int i = 0; i < calls.size() && (best == null || best.matches() < known.size()); i++) {
+            Made made = tryCall(calls.get(i), known);
+            if (made != null && (best == null || made.matches() > best.matches())) {
+                best = made;
+            }
+        }
+        // the other components of a record are arguments too, which a shorter constructor has chosen
+        return best != null && layout.isRecord && best.matches() < known.size() ? null : best;
+    }
+
+    /** Returns null when the call does not fit. The constructor gets copies, because it may change its arguments. */
+    private @Nullable Made tryCall(ConstructorCall call, Map<Member, @Nullable Object> known) {
+        List<Member> given = call.fields().stream()
+                .filter(field -> known.containsKey(field) || !added.contains(field))
+                .toList();
+        if (!known.keySet().containsAll(given) || call.isGuessed(known, layout)) {
             return null;
         }
-    }
-
-    private static List<Constructor<?>> constructorsOf(Class<?> type) {
-        return Stream.of(type.getDeclaredConstructors())
-                .filter(Constructor::trySetAccessible)
-                .sorted(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
-                        .thenComparing(Constructor::toString))
+        Map<Member, @Nullable Object> arguments = new HashMap<>();
+        try {
+            given.forEach(field -> arguments.put(field, copies.of(known.get(field))));
+        } catch (InvalidMessageException e) {
+            return null;
+        }
+        Object object = call.invoke(arguments);
+        if (object == null) {
+            return null;
+        }
+        List<Member> matching = known.keySet().stream()
+                .filter(field -> copies.areSame(known.get(field), field.access().get(object)))
                 .toList();
+        return matching.containsAll(given) ? new Made(call, arguments, object, matching.size()) : null;
     }
 
-    private static @Nullable Object madeUp(Class<?> type, int round, int depth) {
-        if (type.isRecord() && depth > 0) { // other classes may open something when they are constructed
-            List<Constructor<?>> constructors = constructorsOf(type);
-            return constructors.isEmpty()
-                    ? null
-                    : construct(constructors.get(constructors.size() - 1), round, depth - 1);
+    /** A new field that is set to an argument gets the saved object, and not its copy. */
+    private static @Nullable Object valueIn(Made made, Member member, Map<Member, @Nullable Object> known) {
+        Object value = member.access().get(made.object());
+        for (Map.Entry<Member, @Nullable Object> argument : made.arguments().entrySet()) {
+            if (argument.getValue() == value) {
+                return known.get(argument.getKey());
+            }
         }
-        if (type.isEnum() && type.getEnumConstants().length > 0) {
-            return type.getEnumConstants()[(round - 1) % type.getEnumConstants().length];
+        return value;
+    }
+
+    /** A field that is a parameter of the constructor has no initial value, so 0 or null is right for it. */
+    private @Nullable Object fallback(Member member, boolean isParameter, boolean guess, Consumer<Change> doubts) {
+        Optional<Supplier<@Nullable Object>> guessed = guess
+                ? guesses.computeIfAbsent(
+                        member, field -> Optional.ofNullable(MadeUpArguments.of(layout.type, field, copies::areSame)))
+                : Optional.empty();
+        Object zero = Types.zero(member.field().getType());
+        if (guessed.isPresent() || !isParameter) {
+            doubts.accept(new Change(
+                    layout.type,
+                    layout.type.getName() + " was written without its field '"
+                            + member.slot().name()
+                            + "', and no constructor sets it from the saved values, so it "
+                            + (guessed.isPresent()
+                                    ? "gets the value that a constructor gives it for made-up arguments"
+                                    : "stays " + zero)
+                            + ". Add a constructor "
+                            + (layout.isRecord ? "with the earlier components" : "without parameters")
+                            + " that sets it"));
+        } else if (warned.add(member)) {
+            LOG.warn(
+                    "{} was written without its field '{}', which is now {}. To give it another value, add a constructor"
+                            + " that takes the earlier fields",
+                    layout.type.getName(),
+                    member.slot().name(),
+                    zero);
         }
-        // far apart, so that a comparison with a threshold is likely to tell them apart
-        int number = round == 1 ? 1 : round == 2 ? 100 : Integer.MAX_VALUE;
-        List<@Nullable Object> elements = Collections.nCopies(round - 1, null);
-        Map<@Nullable Object, @Nullable Object> entries = new HashMap<>();
-        elements.forEach(each -> entries.put(each, each));
-        Set<@Nullable Object> set = new HashSet<>(elements);
-        return Stream.of(
-                        Types.converted(number, type),
-                        "x".repeat(round * round * round),
-                        round == 1,
-                        (char) number,
-                        new UUID(number, number),
-                        Instant.ofEpochSecond(number),
-                        LocalDate.ofEpochDay(number),
-                        Duration.ofSeconds(number),
-                        new ArrayList<>(elements),
-                        set,
-                        entries)
-                .filter(Types.boxed(type)::isInstance)
-                .findFirst()
-                .orElse(null);
+        return guessed.isPresent() ? guessed.get().get() : zero;
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,6 +43,15 @@ final class JdkForms {
         }
     };
 
+    private static final ClassValue<Optional<JdkForm>> BY_CLASS = new ClassValue<>() {
+        @Override
+        protected Optional<JdkForm> computeValue(Class<?> type) {
+            return FORMS.values().stream()
+                    .filter(form -> form.takes().test(type))
+                    .findFirst();
+        }
+    };
+
     static {
         CollectionForms.addAll();
         ValueForms.addAll();
@@ -50,10 +60,7 @@ final class JdkForms {
     private JdkForms() {}
 
     static @Nullable JdkForm of(Class<?> type) {
-        return FORMS.values().stream()
-                .filter(form -> form.takes().test(type))
-                .findFirst()
-                .orElse(null);
+        return BY_CLASS.get(type).orElse(null);
     }
 
     static JdkForm named(String name) {
@@ -68,6 +75,11 @@ final class JdkForms {
     static long bytesReservedBy(JdkForm form, Object[] parts) {
         boolean reserves = form.name().equals(ARRAY) || form.name().equals("ArrayBlockingQueue");
         return reserves ? 4L * (Integer) parts[parts.length - 1] : 0;
+    }
+
+    /** The length of a list that repeats one element; 0 for another value. */
+    static int repeatedBy(JdkForm form, Object[] parts) {
+        return form.name().equals("CopiesList") ? Math.max(0, (Integer) parts[0]) : 0;
     }
 
     /** An empty container like that of a form, which takes any elements. */
@@ -134,7 +146,10 @@ final class JdkForms {
 
     /** The values of private fields, for what a class does not tell otherwise. */
     static Object[] inside(Object value, String... names) {
-        Map<String, FieldAccessor> fields = FIELDS.get(value.getClass());
-        return Stream.of(names).map(name -> fields.get(name).get(value)).toArray();
+        return Stream.of(names).map(name -> field(value, name).get(value)).toArray();
+    }
+
+    static FieldAccessor field(Object value, String name) {
+        return FIELDS.get(value.getClass()).get(name);
     }
 }

@@ -43,7 +43,12 @@ final class Layout {
     static final String SINGLETON = "INSTANCE";
 
     /** @param component its position in the constructor of a record */
-    record Member(Field field, Shape.Slot slot, FieldAccessor access, Class<?> boxed, int component) {}
+    record Member(Field field, Shape.Slot slot, FieldAccessor access, Class<?> boxed, int component) {
+
+        boolean isEmptyIn(Object object) {
+            return Objects.equals(access.get(object), Types.zero(field.getType()));
+        }
+    }
 
     final Class<?> type;
     /** Kept, because asking the class is slow. */
@@ -57,6 +62,15 @@ final class Layout {
     final @Nullable Method readResolve;
     /** By present and former names. */
     final Map<String, Object> constants = new HashMap<>();
+
+    final @Nullable Singleton singleton;
+    final Hooks hooks;
+
+    /** See {@link #writesItself}. */
+    final boolean serializesItself;
+
+    /** Whether code of the class can change a saved value. An ordinary constructor cannot: the fields are set after it. */
+    final boolean readingRunsCode;
 
     private final @Nullable Object[] emptyComponents;
     private volatile @Nullable ObjectInstantiator<?> instantiator;
@@ -91,6 +105,11 @@ final class Layout {
         Method resolve = JavaSerializer.getReadResolveMethod(type);
         this.readResolve = resolve != null && resolve.trySetAccessible() ? resolve : null;
         findConstants();
+        this.singleton = Singleton.of(type, members, constants.get(SINGLETON));
+        this.hooks = new Hooks(type);
+        this.serializesItself = !type.isEnum() && writesItself(type);
+        this.readingRunsCode =
+                serializesItself || readResolve != null || (isRecord && !RecordConstructors.onlyAssigns(type));
     }
 
     static Layout of(Class<?> type) {
@@ -222,9 +241,9 @@ final class Layout {
             if (field.isEnumConstant()) {
                 formerNames(field).forEach(name -> constants.putIfAbsent(name, constants.get(field.getName())));
             } else if (!type.isEnum() && isSingleton(field)) {
-                Object singleton = valueOf(field);
-                if (singleton != null) {
-                    constants.put(SINGLETON, singleton);
+                Object instance = valueOf(field, null);
+                if (instance != null) {
+                    constants.put(SINGLETON, instance);
                 }
             }
         }
@@ -237,9 +256,9 @@ final class Layout {
                 && field.trySetAccessible();
     }
 
-    private static @Nullable Object valueOf(Field field) {
+    static @Nullable Object valueOf(Field field, @Nullable Object owner) {
         try {
-            return field.get(null);
+            return field.get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }

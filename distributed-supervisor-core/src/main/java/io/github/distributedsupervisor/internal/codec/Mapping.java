@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.codec.Shape.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Which field of today's class gets each field of a saved version. */
@@ -21,7 +22,13 @@ final class Mapping {
     /** Why no object can be read; null when that depends on the values. */
     final @Nullable String problem;
 
-    Mapping(Shape saved, Layout layout) {
+    /** For each saved field, the loss if the class neither has it nor declares it as removed; otherwise null. */
+    final @Nullable Change[] losses;
+
+    private final Renames renames;
+
+    Mapping(Shape saved, Layout layout, Renames renames) {
+        this.renames = renames;
         this.saved = saved;
         this.layout = layout;
         this.targets = new Member[saved.slots().size()];
@@ -31,6 +38,8 @@ final class Mapping {
         match((old, now) -> now.formerNames().contains(old.name()) && !has(saved, now.name()));
         match((old, now) -> old.formerNames().contains(now.name()) && !has(layout.shape, old.name()));
         match((old, now) -> old.name().equals(now.name()));
+        match((old, now) -> now.name().equals(renames.fieldOfToday(layout.type, old.name())));
+        this.losses = IntStream.range(0, targets.length).mapToObj(this::lossOf).toArray(Change[]::new);
         this.problem = possibleRename();
     }
 
@@ -44,23 +53,36 @@ final class Mapping {
             for (Member member : List.copyOf(added)) {
                 if (targets[i] == null && same.test(old, member.slot())) {
                     targets[i] = member;
-                    retyped[i] = !old.type().equals(member.slot().type());
+                    retyped[i] = !renames.typeOfToday(old.type())
+                            .equals(member.slot().type());
                     added.remove(member);
                 }
             }
         }
     }
 
-    /** The saved fields that no field gets, and that the class does not declare as removed. */
-    List<Slot> dropped() {
-        List<Slot> dropped = new ArrayList<>();
-        for (int i = 0; i < targets.length; i++) {
-            if (targets[i] == null
-                    && !layout.shape.removed().contains(saved.slots().get(i).name())) {
-                dropped.add(saved.slots().get(i));
-            }
+    private @Nullable Change lossOf(int index) {
+        String name = saved.slots().get(index).name();
+        if (targets[index] != null
+                || layout.shape.removed().contains(name)
+                || "".equals(renames.fieldOfToday(layout.type, name))) {
+            return null;
         }
-        return dropped;
+        return new Change(
+                layout.type,
+                layout.type.getName() + " was written with the field '" + name
+                        + "', which it does not have on this node,"
+                        + " so reading drops its value. If the field is new, finish the update. If its value may be dropped, put @RemovedFields(\""
+                        + name
+                        + "\") on the class, or add the line " + layout.type.getName() + "#" + name + "= to "
+                        + Renames.FILE);
+    }
+
+    private List<Slot> dropped() {
+        return IntStream.range(0, losses.length)
+                .filter(i -> losses[i] != null)
+                .mapToObj(saved.slots()::get)
+                .toList();
     }
 
     private @Nullable String possibleRename() {

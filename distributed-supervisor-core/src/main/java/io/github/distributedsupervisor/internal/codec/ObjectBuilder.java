@@ -7,6 +7,9 @@ import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +36,31 @@ final class ObjectBuilder {
         } else if (!layout.isRecord) {
             object = construct();
         }
-        if (problem == null && !plan.initialValues().isEmpty()) {
-            plan.initialValues().forEach((member, value) -> assign(member, value.get()));
+    }
+
+    /** Whether the constructor is all that reading an immutable record runs, and it keeps each component. */
+    static boolean rebuildsEqual(Layout layout, Object record) {
+        if (layout.serializesItself || layout.readResolve != null) {
+            return false;
         }
+        @Nullable Object[] given = layout.emptyComponents();
+        for (Member member : layout.members) {
+            given[member.component()] = member.access().get(record);
+        }
+        Object rebuilt;
+        try {
+            rebuilt = layout.instantiator().newInstanceWithArguments(given);
+        } catch (RuntimeException e) {
+            return false;
+        }
+        for (Member member : layout.members) {
+            Object kept = member.access().get(rebuilt);
+            Object before = given[member.component()];
+            if (kept != before && (kept == null || !Types.isSimple(kept) || !kept.equals(before))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The object, so that its parts can refer to it; null for a record, which does not exist before its parts. */
@@ -90,6 +115,33 @@ final class ObjectBuilder {
         }
         assign(member, value);
         return null;
+    }
+
+    /**
+     * Gives the new fields their values.
+     *
+     * @param incomplete the saved fields whose values refer to an object that is still being read
+     */
+    void initialize(InitialValues initialValues, BitSet incomplete, Changes changes) {
+        Map<Member, @Nullable Object> saved = new HashMap<>();
+        @Nullable Member[] targets = plan.mapping().targets;
+        for (int i = 0; i < targets.length; i++) {
+            Member member = targets[i];
+            if (member != null && !incomplete.get(i)) {
+                saved.put(
+                        member,
+                        layout.isRecord
+                                ? components[member.component()]
+                                : member.access().get(object));
+            }
+        }
+        try {
+            initialValues
+                    .of(saved, !changes.areRefused(), doubt -> problem = changes.add(doubt))
+                    .forEach(this::assign);
+        } catch (RuntimeException e) {
+            refusedBy("the constructor", e);
+        }
     }
 
     private void assign(Member member, @Nullable Object value) {

@@ -24,6 +24,9 @@ abstract class ReadObjects implements RefReader {
     /** Reads the value after a tag, or after {@link Fory#REF_FLAG}, inside an object that Fory reads. */
     abstract @Nullable Object readForFory(byte tag);
 
+    /** Called as soon as an object exists, which can be before its parts are read. */
+    abstract void created(int id, @Nullable Object object);
+
     static boolean isOwn(byte flag) {
         return flag > 0 || flag == Fory.REF_FLAG;
     }
@@ -76,6 +79,7 @@ abstract class ReadObjects implements RefReader {
             int id = begun.remove(begun.size() - 1);
             if (id >= 0) {
                 objects.set(id, object);
+                created(id, object);
             }
         }
     }
@@ -84,6 +88,7 @@ abstract class ReadObjects implements RefReader {
     public final void setReadRef(int id, @Nullable Object object) {
         if (id >= 0) {
             objects.set(id, object);
+            created(id, object);
             if (lastPreservedRefId() == id) {
                 begun.remove(begun.size() - 1);
             }
@@ -93,6 +98,11 @@ abstract class ReadObjects implements RefReader {
     @Override
     public final @Nullable Object getReadRef(int id) {
         return objects.get(id);
+    }
+
+    /** The object with a number; null when there is none. */
+    final @Nullable Object find(int id) {
+        return id >= 0 && id < objects.size() ? objects.get(id) : null;
     }
 
     @Override

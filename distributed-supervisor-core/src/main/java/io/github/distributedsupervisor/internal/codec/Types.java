@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.GenericArrayType;
@@ -60,6 +61,16 @@ final class Types {
         return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 
+    /** Whether a value cannot change, refers to no object of the application, and has an exact {@code equals}. */
+    static boolean isSimple(Object value) {
+        return GraphWriter.hasNoIdentity(value)
+                || value instanceof Enum
+                || value instanceof Class
+                || value.getClass() == BigDecimal.class
+                || value.getClass() == BigInteger.class
+                || value.getClass().getPackageName().equals("java.time");
+    }
+
     /** The same number as another type. Anything else, and a number that would change, is returned as it is. */
     static @Nullable Object converted(@Nullable Object value, Class<?> type) {
         Function<BigDecimal, Number> conversion = NUMBERS.get(boxed(type));
@@ -79,6 +90,18 @@ final class Types {
         return NUMBERS.containsKey(value.getClass()) && Double.isFinite(((Number) value).doubleValue())
                 ? new BigDecimal(value.toString())
                 : null;
+    }
+
+    /** Converts a value to the type that its reader expects, or gives it a problem. */
+    static Decoded fitted(Decoded decoded, Type expected) {
+        if (decoded.problem() != null || expected == Object.class) {
+            return decoded;
+        }
+        Object value = converted(decoded.value(), raw(expected));
+        String misfit = misfit(value, expected);
+        return new Decoded(
+                value,
+                misfit == null ? null : "it has " + misfit + ", which a " + expected.getTypeName() + " cannot hold");
     }
 
     /** Describes the part of a value that is not of its declared type, also among elements; null when all are. */

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -18,17 +19,20 @@ final class Ways {
      * How the objects of a class are written.
      *
      * @param tag a {@link Tag}; {@link #BY_FORY} for none
+     * @param mayChange whether only a comparison shows that an object arrives equal
      */
-    record Way(byte tag, @Nullable Layout layout, @Nullable JdkForm form) {}
+    record Way(byte tag, @Nullable Layout layout, @Nullable JdkForm form, boolean mayChange) {}
 
     static final byte BY_FORY = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(Ways.class);
 
     private final AllowedTypes allowed;
+    private final Renames renames;
     private final Map<Class<?>, Way> known = new ConcurrentHashMap<>();
 
-    Ways(AllowedTypes allowed) {
+    Ways(AllowedTypes allowed, Renames renames) {
+        this.renames = renames;
         this.allowed = allowed;
     }
 
@@ -57,10 +61,10 @@ final class Ways {
     private Way decide(Class<?> type) {
         JdkForm form = JdkForms.of(type);
         if (form != null) {
-            return new Way(Tag.JDK, null, form);
+            return new Way(Tag.JDK, null, form, false);
         }
         if (type == Class.class) {
-            return new Way(Tag.CLASS, null, null);
+            return new Way(Tag.CLASS, null, null, false);
         }
         if (type.isHidden() && !Serializable.class.isAssignableFrom(type)) {
             throw new Unfit(Refusals.ofClass(type.getName()));
@@ -75,13 +79,13 @@ final class Ways {
         if (Enum.class.isAssignableFrom(type)) {
             Class<?> declaring = type.isEnum() ? type : type.getSuperclass();
             requireAllowed(declaring);
-            return new Way(Tag.CONSTANT, Layout.of(declaring), null);
+            return new Way(Tag.CONSTANT, Layout.of(declaring), null, isRenamed(declaring));
         }
         if (!Throwable.class.isAssignableFrom(type) || !Layout.isOfJdk(type)) { // Fory knows a few of these
             requireAllowed(type);
         }
         if (Layout.isOfJdk(type) || type.isHidden()) {
-            return new Way(BY_FORY, null, null);
+            return new Way(BY_FORY, null, null, false);
         }
         if (type.isAnonymousClass()) {
             LOG.warn(
@@ -89,6 +93,17 @@ final class Ways {
                             + " take another class for it; give it a name",
                     type.getName());
         }
-        return new Way(Layout.writesItself(type) ? Tag.SELF_WRITTEN : Tag.OBJECT, Layout.of(type), null);
+        Layout layout = Layout.of(type);
+        boolean mayLoseOrder = layout.hooks.hasTransientFields
+                && (Comparable.class.isAssignableFrom(type) || Comparator.class.isAssignableFrom(type));
+        return new Way(
+                layout.serializesItself ? Tag.SELF_WRITTEN : Tag.OBJECT,
+                layout,
+                null,
+                layout.readingRunsCode || mayLoseOrder || isRenamed(type));
+    }
+
+    private boolean isRenamed(Class<?> type) {
+        return !renames.nameOfToday(type.getName()).equals(type.getName());
     }
 }

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,25 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     public static byte[] capture(Stateful<?> stateful, MessageCodec codec) {
         byte[] content = codec.encode(Objects.requireNonNull(stateful.captureState(), "captureState returned null"));
         return versioned(stateful.stateVersion(), content);
+    }
+
+    /**
+     * Captures the current state of a child, and makes sure that the child can read it again.
+     *
+     * @param needsNoCheck whether a state was checked before, or is refused for its size anyway
+     */
+    public static byte[] captureChecked(Stateful<?> stateful, MessageCodec codec, Predicate<byte[]> needsNoCheck) {
+        Object value = Objects.requireNonNull(stateful.captureState(), "captureState returned null");
+        int version = stateful.stateVersion();
+        byte[] checked = codec instanceof StateCodec own
+                ? own.encodeAndReadBack(
+                        value, typeOf(stateful), content -> needsNoCheck.test(versioned(version, content)))
+                : null;
+        byte[] state = versioned(version, checked != null ? checked : codec.encode(value));
+        if (checked == null && !needsNoCheck.test(state)) {
+            requireReadable(stateful, state, codec);
+        }
+        return state;
     }
 
     /** Throws an exception when the child that has captured a state could not read it. */

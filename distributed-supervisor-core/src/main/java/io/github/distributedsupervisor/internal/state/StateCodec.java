@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.state;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Type;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,14 @@ public interface StateCodec extends MessageCodec {
 
     /** Decodes as much as possible. The value is expected to have this type. */
     Decoded decodeLeniently(byte[] bytes, Type expected);
+
+    /**
+     * Encodes a state, and checks with a single reading that it arrives equal and has the expected type.
+     *
+     * @param checked whether these bytes were checked before
+     * @return null for a simple value and in the earlier format, for which the caller has to encode and read it
+     */
+    byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked);
 
     /** Encodes a value now. The result gives its bytes in the format that the cluster writes at that later time. */
     Supplier<byte[]> encodeAhead(Object value);

@@ -72,6 +72,10 @@ public final class ForyMessageCodec implements MessageCodec {
         try {
             return fory.serialize(value);
         } catch (Throwable e) {
+            fory.execute(each -> {
+                each.getWriteContext().getGenerics().reset(); // Fory would apply them to the next value
+                return null;
+            });
             rethrowIfFatal(e);
             throw new InvalidMessageException(
                     "cannot encode " + value.getClass().getName() + ": " + Refusals.reasonOf(value, e), e);

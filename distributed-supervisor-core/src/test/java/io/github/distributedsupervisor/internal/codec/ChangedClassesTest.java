@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
@@ -19,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** What one version of a class has written arrives equal in the next, or is refused with the cause. */
 class ChangedClassesTest {
@@ -267,21 +263,14 @@ class ChangedClassesTest {
                 "P p) { limit = p == null ? 5 : p.n();"
             })
     void newFieldThatDependsOnArgumentsIsNotGuessed(String constructor) {
-        Logger logger = (Logger) LoggerFactory.getLogger(Classes.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
-        logger.addAppender(log);
-        try {
-            Versions next = version(
-                    "record P(int n) {} static class A { long cents; long limit; A(" + constructor + "} }", "null");
 
-            assertThat(next.codec().decode(version(CENTS, "new A()").write()))
-                    .extracting("cents", "limit")
-                    .containsExactly(500L, 0L);
-            assertThat(log.list).singleElement().asString().contains("WARN", "shop.App$A", "'limit'");
-        } finally {
-            logger.detachAppender(log);
-        }
+        Versions next =
+                version("record P(int n) {} static class A { long cents; long limit; A(" + constructor + "} }", "null");
+
+        assertThat(next.codec().decode(version(CENTS, "new A()").write()))
+                .extracting("cents", "limit")
+                .containsExactly(500L, 0L);
+        assertThat(next.reported()).singleElement().asString().contains("shop.App$A", "'limit'");
     }
 
     /** The classes are public, because the earlier format fails on others in a class loader like this one. */

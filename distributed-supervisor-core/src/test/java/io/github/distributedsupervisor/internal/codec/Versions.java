@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -11,6 +13,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.tools.ToolProvider;
@@ -21,39 +24,48 @@ public final class Versions {
     private final ClassLoader loader;
     private final DefaultCodec codec;
 
+    private final List<String> reported = new ArrayList<>();
+
     private Versions(ClassLoader loader) {
         this.loader = loader;
-        this.codec = new DefaultCodec(loader, Set.of("shop"));
+        this.codec = new DefaultCodec(loader, Set.of("shop", "com.google", "org.springframework"));
+        codec.follow(new ValueRules(false, SizeLimits.NONE, (type, why) -> reported.add(why)));
     }
 
     public static Versions compile(Path parent, String body, String... renamedClasses) {
+        return compile(
+                parent,
+                body,
+                List.of("-proc:none"),
+                String.join("\n", renamedClasses).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static Versions compile(Path parent, String body, List<String> options, byte[] renames) {
         try {
             Path directory = Files.createTempDirectory(parent, "version");
             Path source = Files.writeString(
                     directory.resolve("App.java"),
-                    "package shop; import java.util.*; import java.math.*; import io.github.distributedsupervisor.*;"
+                    "package shop; import java.util.*; import java.math.*; import java.io.*; import io.github.distributedsupervisor.*;"
                             + " public class App {" + body + "}");
-            Path renamed = directory.resolve(Classes.RENAMED);
+            Path renamed = directory.resolve(Renames.FILE);
             Files.createDirectories(renamed.getParent());
-            Files.write(renamed, List.of(renamedClasses));
-            String library = Path.of(Stateful.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
+            Files.write(renamed, renames);
+            List<String> libraries = new ArrayList<>();
+            for (Class<?> type :
+                    List.of(Stateful.class, com.google.common.collect.ImmutableList.class, lombok.Builder.class)) {
+                if (type == Stateful.class || body.contains(type.getPackageName())) {
+                    libraries.add(Path.of(type.getProtectionDomain()
+                                    .getCodeSource()
+                                    .getLocation()
+                                    .toURI())
+                            .toString());
+                }
+            }
+            List<String> arguments = new ArrayList<>(options);
+            arguments.addAll(List.of(
+                    "-cp", String.join(File.pathSeparator, libraries), "-d", directory.toString(), source.toString()));
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
-            int status = ToolProvider.getSystemJavaCompiler()
-                    .run(
-                            null,
-                            null,
-                            errors,
-                            "-proc:none",
-                            "-cp",
-                            library,
-                            "-d",
-                            directory.toString(),
-                            source.toString());
+            int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
             assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
             return new Versions(
                     new URLClassLoader(new URL[] {directory.toUri().toURL()}, Versions.class.getClassLoader()));
@@ -63,6 +75,21 @@ public final class Versions {
     }
 
     public DefaultCodec codec() {
+        return codec;
+    }
+
+    public ClassLoader loader() {
+        return loader;
+    }
+
+    /** The changes that the codec has reported. */
+    List<String> reported() {
+        return reported;
+    }
+
+    /** Turns strict mode on. */
+    DefaultCodec strictCodec() {
+        codec.follow(ValueRules.standalone(true));
         return codec;
     }
 

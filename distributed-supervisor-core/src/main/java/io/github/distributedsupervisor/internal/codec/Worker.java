@@ -1,0 +1,92 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
+import io.github.distributedsupervisor.internal.transport.AllowedTypes;
+import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
+import java.util.Set;
+import org.apache.fory.Fory;
+import org.apache.fory.memory.MemoryBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A writer and a reader of format 7, with their instance of Fory. Used by one thread at a time. */
+final class Worker {
+
+    private static final int KEPT_BUFFER = 16 * 1024;
+
+    /** The bytes of a value, and how it differs when they are read; null when it does not. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Written(byte[] bytes, @Nullable Difference difference) {}
+
+    private final AllowedTypes allowed;
+    private final GraphWriter writer;
+    private final GraphReader reader;
+    private MemoryBuffer buffer = MemoryBuffer.newHeapBuffer(256);
+
+    Worker(ClassLoader loader, AllowedTypes allowed, Ways ways, Classes classes) {
+        Fory fory = BoundedStreams.addTo(ForyMessageCodec.builder(loader, allowed))
+                .withRefTracking(true)
+                .serializeEnumByName(true)
+                .withCodegen(false) // generated code can see another class loader's classes, as with DevTools
+                .build();
+        ForyMessageCodec.refuseOthers(fory, allowed);
+        ByForm.registerWith(fory);
+        ChangedClassesInFory.registerWith(fory, classes);
+        this.allowed = allowed;
+
+        this.writer = new GraphWriter(fory, ways);
+        this.reader = new GraphReader(fory, classes);
+    }
+
+    /**
+     * Writes a value, and reads it back if that can fail or change it.
+     *
+     * @param byFields the classes whose {@code writeReplace} is left out
+     */
+    Written write(Object value, Set<Class<?>> byFields, Purpose purpose, ValueRules rules) {
+        try {
+            buffer.writerIndex(0);
+            buffer.writeByte(GraphCodec.MARK);
+            buffer.writeByte(GraphCodec.FORMAT);
+            writer.write(value, buffer, byFields);
+            byte[] bytes = buffer.getBytes(0, buffer.writerIndex());
+            boolean readsBack = writer.mayBeUnreadable()
+                    || ((writer.mayChange() || purpose.isState())
+                            && !purpose.checked().test(bytes));
+            return new Written(bytes, readsBack ? readBack(value, bytes, purpose, rules) : null);
+        } finally {
+            writer.finish();
+            buffer = buffer.size() > KEPT_BUFFER ? MemoryBuffer.newHeapBuffer(256) : buffer;
+        }
+    }
+
+    private @Nullable Difference readBack(Object value, byte[] bytes, Purpose purpose, ValueRules rules) {
+        try {
+            Decoded copy = reader.read(contentOf(bytes), Changes.ofState(rules));
+            String problem = Types.fitted(copy, purpose.type()).problem();
+            if (problem != null) {
+                throw new Unfit(purpose.isState() ? "the state could not be read again: " + problem : problem);
+            }
+            return writer.mayChange() ? compare(value, copy.value()) : null;
+        } finally {
+            reader.finish();
+        }
+    }
+
+    private @Nullable Difference compare(Object value, @Nullable Object copy) {
+        return new Comparison(allowed, written -> reader.find(writer.idOf(written))).of(value, copy);
+    }
+
+    Decoded read(byte[] bytes, Changes changes) {
+        try {
+            return reader.read(contentOf(bytes), changes);
+        } finally {
+            reader.finish();
+        }
+    }
+
+    private static MemoryBuffer contentOf(byte[] bytes) {
+        MemoryBuffer content = MemoryBuffer.fromByteArray(bytes);
+        content.readerIndex(2);
+        return content;
+    }
+}
