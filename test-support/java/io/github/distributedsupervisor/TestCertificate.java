@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -35,6 +36,7 @@ public record TestCertificate(String name, PrivateKey key, X509Certificate certi
     private static final int SEQUENCE = 0x30;
     private static final byte[] ECDSA_WITH_SHA256 = hex("300a06082a8648ce3d040302");
     private static final byte[] COMMON_NAME = hex("0603550403");
+    private static final byte[] ALTERNATIVE_NAMES = hex("0603551d11");
     private static final byte[] VERSION_3 = hex("a003020102");
     private static final byte[] IS_AUTHORITY = hex("a3133011300f0603551d130101ff040530030101ff");
 
@@ -53,6 +55,11 @@ public record TestCertificate(String name, PrivateKey key, X509Certificate certi
 
     public TestCertificate issueExpired(String subject) {
         return create(subject, this, DAY.negated());
+    }
+
+    /** An alternative name with a colon is a URI, and any other a host name. */
+    public TestCertificate issue(String subject, Instant from, Instant until, String... alternativeNames) {
+        return create(subject, this, from, until, alternativeNames);
     }
 
     /** A context that shows this certificate. */
@@ -102,21 +109,26 @@ public record TestCertificate(String name, PrivateKey key, X509Certificate certi
     }
 
     private static TestCertificate create(String name, @Nullable TestCertificate issuer, Duration left) {
+        Instant now = Instant.now();
+        return create(name, issuer, now.minus(DAY.multipliedBy(2)), now.plus(left));
+    }
+
+    private static TestCertificate create(
+            String name, @Nullable TestCertificate issuer, Instant from, Instant until, String... alternativeNames) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(256);
             KeyPair pair = generator.generateKeyPair();
-            Instant now = Instant.now();
             byte[] content = der(
                     SEQUENCE,
                     VERSION_3,
                     der(0x02, BigInteger.valueOf(SERIALS.incrementAndGet()).toByteArray()),
                     ECDSA_WITH_SHA256,
                     distinguished(issuer == null ? name : issuer.name),
-                    der(SEQUENCE, time(now.minus(DAY.multipliedBy(2))), time(now.plus(left))),
+                    der(SEQUENCE, time(from), time(until)),
                     distinguished(name),
                     pair.getPublic().getEncoded(),
-                    issuer == null ? IS_AUTHORITY : new byte[0]);
+                    issuer == null ? IS_AUTHORITY : extensionWith(alternativeNames));
             Signature signature = Signature.getInstance("SHA256withECDSA");
             signature.initSign(issuer == null ? pair.getPrivate() : issuer.key);
             signature.update(content);
@@ -127,6 +139,15 @@ public record TestCertificate(String name, PrivateKey key, X509Certificate certi
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static byte[] extensionWith(String... alternativeNames) {
+        byte[][] names = Stream.of(alternativeNames)
+                .map(name -> der(name.contains(":") ? 0x86 : 0x82, name.getBytes(StandardCharsets.US_ASCII)))
+                .toArray(byte[][]::new);
+        return names.length == 0
+                ? new byte[0]
+                : der(0xa3, der(SEQUENCE, der(SEQUENCE, ALTERNATIVE_NAMES, der(0x04, der(SEQUENCE, names)))));
     }
 
     private static byte[] distinguished(String name) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.actuate;
 
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,6 +21,8 @@ class SupervisorHealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = {"distributedSupervisorHealthIndicator", "distributedSupervisorHealthContributor"})
     HealthIndicator distributedSupervisorHealthIndicator(ListableBeanFactory beanFactory) {
-        return new SupervisorHealthIndicator(Supervisors.of(beanFactory));
+        HealthIndicator supervisors = new SupervisorHealthIndicator(Supervisors.of(beanFactory));
+OwnMember member = beanFactory.getBeanProvider(OwnMember.class).getIfAvailable();
+return member == null || member.certificateExpiry().isEmpty() ? supervisors : new CertificateHealth(supervisors, member);
     }
 }

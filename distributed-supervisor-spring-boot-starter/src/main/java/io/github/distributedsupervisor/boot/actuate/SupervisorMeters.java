@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.actuate;
 
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
@@ -43,8 +44,13 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         registries.add(registry);
         for (DistributedSupervisor supervisor : Supervisors.of(beanFactory).all()) {
             bind(supervisor, registry);
-        }
-    }
+beanFactory.getBeanProvider(OwnMember.class).ifAvailable(member -> bindCertificate(member, supervisor.name(), registry));
+}}
+
+private static void bindCertificate(OwnMember member, String supervisor, MeterRegistry registry) {
+if (member.certificateExpiry().isPresent()) {
+SupervisorMeter.CERTIFICATE_REMAINING.gauge(registry, member, each -> each.certificateExpiry().map(expiry -> (double) expiry.remaining().toSeconds()).orElse(Double.NaN), supervisor);
+}}
 
     private static void bind(DistributedSupervisor supervisor, MeterRegistry registry) {
         String name = supervisor.name();

@@ -69,8 +69,8 @@ class SupervisorHazelcastAutoConfiguration {
     }
 
     @Bean
-    OwnMember supervisorOwnMember(SupervisorProperties properties, ObjectProvider<SslBundles> bundles) {
-        return new OwnMember(properties.cluster(), bundles);
+    OwnMember supervisorOwnMember(SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
+        return new OwnMember(properties.cluster(), bundles, environment);
     }
 
     @Bean

@@ -1,5 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.member;
 
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.MemberTls;
@@ -27,31 +33,41 @@ import org.springframework.util.StringUtils;
 /** Starts members with the SSL bundle that {@code cluster.ssl.bundle} names, and follows its reloads. */
 public final class ClusterTls {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ClusterTls.class);
-    private static final String PROPERTY = "distributed-supervisor.cluster.ssl.bundle";
-    private static final String SEE = "See docs/security.md.";
+    static final String SEE = "See docs/security.md.";
+
+private static final String PROPERTY = TlsSettings.BUNDLE;
+
+/** Spring Boot's setting for its own check of certificates. */
+private static final String THRESHOLD = "management.health.ssl.certificate-validity-warning-threshold";
+
+private static final Duration USUAL_THRESHOLD = Duration.ofDays(14);
 
     private final String name;
     private final boolean standbyIfRefused;
-    private volatile SSLContext context;
+    private final Renewals renewals;
+private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+Thread thread = new Thread(task, "supervisor-certificates"); thread.setDaemon(true); return thread; });
 
-    private ClusterTls(String name, boolean standbyIfRefused, SslBundle bundle) {
+    @SuppressWarnings("FutureReturnValueIgnored") // close ends the task
+private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {
         this.name = name;
         this.standbyIfRefused = standbyIfRefused;
-        this.context = contextOf(name, bundle);
+        this.renewals = renewals; renewals.tick(); timer.scheduleWithFixedDelay(renewals::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Returns null if TLS is off. */
-    static @Nullable ClusterTls of(Cluster cluster, ObjectProvider<SslBundles> provider) {
+    static @Nullable ClusterTls of(Cluster cluster, ObjectProvider<SslBundles> provider, Environment environment) {
         String name = cluster.ssl().bundle();
         if (name == null) {
             return null;
         }
         try {
             SslBundles bundles = provider.getIfAvailable(DefaultSslBundleRegistry::new);
-            ClusterTls tls = new ClusterTls(name, cluster.type() == ClusterType.DATABASE, bundles.getBundle(name));
-            bundles.addBundleUpdateHandler(name, tls::reload);
-            return tls;
+            AllowedNames allowed = new AllowedNames(cluster.ssl().allowedNames());
+Duration threshold = Binder.get(environment).bind(THRESHOLD, Duration.class).orElseGet(() -> USUAL_THRESHOLD);
+Renewals renewals = new Renewals(Credentials.of(name, bundles.getBundle(name), allowed), threshold, Instant::now);
+bundles.addBundleUpdateHandler(name, bundle -> renewals.reload(() -> Credentials.of(name, bundle, allowed)));
+return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
         } catch (NoSuchSslBundleException e) {
             throw new InvalidSupervisorSetupException(
                     PROPERTY + " is '" + name + "', but there is no such SSL bundle.",
@@ -62,8 +78,7 @@ public final class ClusterTls {
 
     /** Fails before any bean exists, so that the member of the application opens no plain port. */
     public static void requireOwnConfig(ConfigurableListableBeanFactory beans, Environment environment) {
-        if (StringUtils.hasText(
-                        Binder.get(environment).bind(PROPERTY, String.class).orElse(""))
+        if (TlsSettings.check(environment)
                 && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
             throw notInstalled();
         }
@@ -85,7 +100,7 @@ public final class ClusterTls {
     }
 
     HazelcastInstance newMember(Config config) {
-        MemberTls tls = MemberTls.of(() -> context);
+        MemberTls tls = MemberTls.of(renewals::context);
         try {
             return (standbyIfRefused ? tls.aloneIfRefused() : tls).newMember(config);
         } catch (MemberTlsException e) {
@@ -94,34 +109,7 @@ public final class ClusterTls {
         }
     }
 
-    /** A bundle that cannot work must not cut a running node off. Its files may also be only half written. */
-    private void reload(SslBundle bundle) {
-        try {
-            context = contextOf(name, bundle);
-            LOGGER.info("New connections between members use the reloaded SSL bundle '{}'.", name);
-        } catch (InvalidSupervisorSetupException e) {
-            LOGGER.error("This node keeps its earlier certificates after a reload. {} {}", e.getMessage(), e.action());
-        }
-    }
+    Optional<CertificateExpiry> expiry() { return renewals.expiry(); }
 
-    private static SSLContext contextOf(String name, SslBundle bundle) {
-        try {
-            KeyStore trusted = bundle.getStores().getTrustStore();
-            if (trusted != null && trusted.size() > 0) {
-                SSLContext created = bundle.createSslContext();
-                MemberTls.check(created);
-                return created;
-            }
-        } catch (KeyStoreException | RuntimeException e) {
-            Throwable why = e instanceof MemberTlsException ? e : NestedExceptionUtils.getMostSpecificCause(e);
-            throw new InvalidSupervisorSetupException(
-                    "The SSL bundle '" + name + "' cannot be used between members: " + why.getMessage(),
-                    "Correct the bundle. " + SEE,
-                    e);
-        }
-        throw new InvalidSupervisorSetupException(
-                "The SSL bundle '" + name + "' has no trust material of its own. The JDK would then trust all public"
-                        + " authorities, and whoever has a certificate of one of them could join the cluster.",
-                "Set the 'truststore' of the bundle to an authority that signs for this application only. " + SEE);
-    }
+void close() { timer.shutdownNow(); }
 }

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.member;
 
+import org.springframework.core.env.Environment;
+import java.util.Optional;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -11,14 +13,14 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /** Creates the Hazelcast member of an application that has no Hazelcast configuration of its own. */
-public final class OwnMember {
+public final class OwnMember implements AutoCloseable {
 
     private final ClusterType type;
     private final @Nullable ClusterTls tls;
 
-    public OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles) {
+    public OwnMember(Cluster cluster, ObjectProvider<SslBundles> bundles, Environment environment) {
         this.type = cluster.type();
-        this.tls = ClusterTls.of(cluster, bundles);
+        this.tls = ClusterTls.of(cluster, bundles, environment);
     }
 
     /** Returns when the member has joined. After a failure, it may be called again with the same configuration. */
@@ -31,7 +33,14 @@ public final class OwnMember {
         return type == ClusterType.DATABASE ? plain(config) : PlainBesideTls.watch(config, () -> plain(config));
     }
 
-    private static HazelcastInstance plain(Config config) {
+    /** Empty without TLS. */
+public Optional<CertificateExpiry> certificateExpiry() { return tls == null ? Optional.empty() : tls.expiry(); }
+
+/** Stops watching the certificates. The member is a bean of its own. */
+@Override
+public void close() { if (tls != null) { tls.close(); } }
+
+private static HazelcastInstance plain(Config config) {
         return StringUtils.hasText(config.getInstanceName())
                 ? Hazelcast.getOrCreateHazelcastInstance(config)
                 : Hazelcast.newHazelcastInstance(config);
