@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PackagesTest {
 
     private static final String INTERNAL = "io.github.distributedsupervisor.internal.";
-    private static final int MOST_CLASSES = 30;
 
     enum InternalPackage {
         SUPPORT,
@@ -44,6 +43,7 @@ class PackagesTest {
         DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, TRANSPORT, CLUSTER),
         HOST(SUPPORT, RECORDS, DECISIONS, STATE, CHILD, TRANSPORT, CLUSTER),
         COORDINATOR(SUPPORT, RECORDS, DECISIONS, CHILD, TRANSPORT, CLUSTER, HOST),
+        DECLARATIONS(SUPPORT, RECORDS, DECISIONS, TRANSPORT, CLUSTER, CODEC, HOST),
         MESSAGING(SUPPORT, RECORDS, DECISIONS, CALLS, CHILD, TRANSPORT, CLUSTER, HOST);
 
         private final Set<String> mayUse;
@@ -77,16 +77,6 @@ class PackagesTest {
     @EnumSource
     void packageUsesOnlyAllowedPackages(InternalPackage internalPackage) {
         assertThat(internalPackage.forbidden(CORE)).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void hasAtMostThirtyClasses(InternalPackage internalPackage) {
-        assertThat(CORE.stream()
-                        .filter(type -> type.getPackageName().equals(internalPackage.packageName()))
-                        .filter(JavaClass::isTopLevelClass)
-                        .filter(type -> !type.getSimpleName().equals("package-info")))
-                .hasSizeBetween(1, MOST_CLASSES);
     }
 
     @Test

@@ -73,6 +73,11 @@ final class ChildInstance {
         }
     }
 
+    /** False before the start was ordered. */
+    boolean hasOwner() {
+        return owner != null;
+    }
+
     ProcessOwner owner() {
         return Objects.requireNonNull(owner);
     }
@@ -83,7 +88,7 @@ final class ChildInstance {
         CurrentChild current = CurrentChild.enter(name, List.of());
         try {
             child = make();
-            durable = DurableAnswers.of(this, maker.factory(), services.codec());
+            durable = DurableAnswers.of(this, maker.factory(), services.codec(), services.timer());
             if (state != null && child instanceof Stateful<?> stateful) {
                 restore(CapturedState.of(state), stateful);
             }
