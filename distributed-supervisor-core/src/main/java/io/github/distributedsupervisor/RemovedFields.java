@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Fields that a class had earlier, and whose saved values may be dropped. Needed only when the class has also gained a
- * similar field: that looks like a rename, and is refused without this annotation or {@link FormerName}.
+ * Fields that a class had earlier, and whose saved values may be dropped. Without this annotation, a dropped value is
+ * {@linkplain SupervisorListener#valueChanged reported}, or refused in strict mode. It is always refused when the class has
+ * also gained a similar field, because that looks like a rename without {@link FormerName}.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
  * version on one node and go back.
  *
- * <p>A state that a changed class cannot read exactly is refused, never guessed: see {@link FormerName}, {@link
+ * <p>In strict mode, a state that a changed class cannot read exactly is refused. Otherwise a dropped or guessed field is
+ * only {@linkplain SupervisorListener#valueChanged reported}. See {@link FormerName}, {@link
  * RemovedFields} and {@link #upgradeState}. With {@link Durable}, no answered call is lost.
  *
  * @param <S> the type of the state; it must be encodable as a message

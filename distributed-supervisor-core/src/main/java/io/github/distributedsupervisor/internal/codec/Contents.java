@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -82,7 +85,25 @@ final class Contents {
         return captured.toArray();
     }
 
-    static boolean definesEquals(Class<?> type) {
+    static boolean isMutableContainer(Object value) { JdkForm form = JdkForms.of(value.getClass()); return form != null && form.filled(); }
+
+/** A value and the objects to which it refers, by identity. */
+static Set<Object> reachableFrom(Object value) {
+Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
+List<@Nullable Object> open = new ArrayList<>(List.of(value));
+while (!open.isEmpty()) {
+Object next = open.remove(open.size() - 1);
+if (next == null || Types.isSimple(next) || !found.add(next)) { continue; }
+Class<?> type = next.getClass();
+if (type.isArray() || type.isHidden() || Layout.isOfJdk(type)) {
+Collections.addAll(open, Objects.requireNonNullElse(partsOf(type, next), JdkForms.NONE));
+Collections.addAll(open, isMutableContainer(next) ? JdkForm.elementsOf(next) : JdkForms.NONE);
+} else { Layout.of(type).members.forEach(member -> open.add(member.access().get(next))); }
+}
+return found;
+}
+
+static boolean definesEquals(Class<?> type) {
         try {
             return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         } catch (NoSuchMethodException e) {

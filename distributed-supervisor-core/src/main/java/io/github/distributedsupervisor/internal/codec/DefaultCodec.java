@@ -118,10 +118,12 @@ public boolean areSame(@Nullable Object one, @Nullable Object other) { return gr
 
     @Override
     public void check(Object immutable) {
-        if (!earlier.isAlwaysAllowed(immutable.getClass()) || !survivesItsConstructors(immutable, 0)) {
-            encode(immutable);
-        }
-    }
+        if (!earlier.isAlwaysAllowed(immutable.getClass()) ) { encode(immutable); } else if (!survivesItsConstructors(immutable, 0)) {
+try { encode(immutable); } catch (InvalidMessageException e) {
+if (rules.strict()) { throw e; }
+// a child on this node gets the object itself
+rules.report(new Change(immutable.getClass(), "the constructors in a " + immutable.getClass().getName() + " refuse its own values, so it cannot be sent to another node"));
+}}}
 
     /** Whether each record in an immutable value keeps its components when it is made again. Much faster than a copy. */
     private static boolean survivesItsConstructors(@Nullable Object immutable, int depth) {

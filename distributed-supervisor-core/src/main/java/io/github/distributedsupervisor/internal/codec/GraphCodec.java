@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import java.util.Arrays;
 import io.github.distributedsupervisor.internal.codec.Worker.Written;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -60,14 +61,12 @@ final class GraphCodec implements Copies {
     byte[] encode(Object value, Purpose purpose, ValueRules rules) {
         Worker worker = take();
         try {
-            Written written = worker.write(value, Set.of(), purpose, rules);
-            if (written.difference() != null) {
-                written = mended(written, worker, value, purpose, rules);
-            }
+            Written first = worker.write(value, Set.of(), purpose, rules);
+Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
             Difference difference = written.difference();
             if (difference != null) {
                 Change change = difference.asChange(value.getClass());
-                if (rules.strict()) {
+                if (rules.strict() && isAtRest(first, worker, value, purpose, rules)) {
                     throw new Unfit(change.why());
                 }
                 rules.report(change);
@@ -97,7 +96,14 @@ final class GraphCodec implements Copies {
         return best;
     }
 
-    private static @Nullable Class<?> replacerOf(Written written) {
+    /** A value that another thread changes meanwhile, such as a counter, differs from its copy although nothing is lost. */
+private static boolean isAtRest(Written first, Worker worker, Object value, Purpose purpose, ValueRules rules) {
+Written second = worker.write(value, Set.of(), purpose, rules);
+return second.difference() != null && (Arrays.equals(first.bytes(), second.bytes())
+|| Arrays.equals(second.bytes(), worker.write(value, Set.of(), purpose, rules).bytes()));
+}
+
+private static @Nullable Class<?> replacerOf(Written written) {
         Difference difference = written.difference();
         Layout culprit = difference == null ? null : difference.culprit();
         return culprit == null ? null : culprit.hooks.optionalReplacer();

@@ -42,7 +42,7 @@ final class GraphReader extends ReadObjects {
 
     private IdentityHashMap<Object, String> problems = new IdentityHashMap<>(1);
     private @Nullable Cycles cycles;
-    private @Nullable Changes changes;
+    private @Nullable Changes changes; private @Nullable Copies copies;
 
     /** The innermost object that Fory is reading. */
     private @Nullable SelfWritten selfWritten;
@@ -77,7 +77,9 @@ final class GraphReader extends ReadObjects {
         context.reset();
     }
 
-    private Changes changes() {
+    private Copies copies() { copies = copies == null ? new SharedCopies(classes.copies) : copies; return copies; }
+
+private Changes changes() {
         return Objects.requireNonNull(changes);
     }
 
@@ -204,7 +206,7 @@ final class GraphReader extends ReadObjects {
     private Object readSelfWritten(int id, String shape) {
         Plan plan = classes.planFor(shape, resolver);
         SelfWritten outer = selfWritten;
-        SelfWritten current = new SelfWritten(id, plan, changes());
+        SelfWritten current = new SelfWritten(id, plan, changes(), copies());
         selfWritten = current;
         preserveRefId(id);
         Object value = current.read(context);
@@ -289,7 +291,7 @@ final class GraphReader extends ReadObjects {
             repeated = 0;
         }
         if (problem == null && initialValues != null && incomplete != null) {
-            builder.initialize(initialValues, incomplete, changes());
+            builder.initialize(initialValues, incomplete, copies(), changes());
             problem = builder.problem();
         }
         Object built = problem == null ? builder.build(backwards != before) : null;
@@ -424,7 +426,7 @@ final class GraphReader extends ReadObjects {
         problems = problems.isEmpty() ? problems : new IdentityHashMap<>(1);
         cycles = null;
         backwards = 0;
-        selfWritten = null;
+        selfWritten = null; copies = null;
         repeated = 0;
     }
 }

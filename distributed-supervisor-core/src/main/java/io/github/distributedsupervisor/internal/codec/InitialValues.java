@@ -70,11 +70,12 @@ final class InitialValues {
      * Finds the values for one object.
      *
      * @param saved the saved values that are completely read
+     * @param shared makes the arguments
      * @param guess whether a constructor may be called with made-up arguments
      * @param doubts gets each field whose value is guessed or not known
      * @return the values; a field that is missing there stays as it is
      */
-    Map<Member, @Nullable Object> of(Map<Member, @Nullable Object> saved, boolean guess, Consumer<Change> doubts) {
+    Map<Member, @Nullable Object> of(Map<Member, @Nullable Object> saved, Copies shared, boolean guess, Consumer<Change> doubts) {
         Object plain = hasPlainConstructor ? layout.instantiator().newInstance() : null;
         Map<Member, @Nullable Object> values = new HashMap<>();
         lombokDefaults.forEach((member, method) -> {
@@ -89,13 +90,14 @@ final class InitialValues {
         Made made = open.stream()
                         .anyMatch(member ->
                                 plain == null || member.isEmptyIn(plain) || contradicts(plain, saved.keySet(), saved))
-                ? bestFor(known)
+                ? bestFor(known, shared)
                 : null;
         for (Member member : open) {
-            if (made != null && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
+            boolean usable = made != null && !isTiedTo(made, member);
+if (made != null && usable && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
                 values.put(member, valueIn(made, member, known));
             } else if (plain == null) {
-                values.put(member, fallback(member, made != null || layout.isRecord, guess, doubts));
+                values.put(member, fallback(member, usable || layout.isRecord, guess, doubts));
             } else if (layout.serializesItself) {
                 values.put(member, member.access().get(plain)); // Java serialization runs no constructor
             }
@@ -103,7 +105,16 @@ final class InitialValues {
         return values;
     }
 
-    private static boolean givesValue(Made made, Member member) {
+    /** Whether a value refers to the object that was made, or wraps one of its collections, and so cannot be moved. */
+private boolean isTiedTo(Made made, Member member) {
+Object value = member.access().get(made.object());
+if (value == null || Types.isSimple(value) || made.arguments().values().stream().anyMatch(each -> each == value)) { return false; }
+Set<Object> parts = Contents.reachableFrom(value);
+return parts.contains(made.object()) || layout.members.stream().filter(each -> !added.contains(each)).map(each -> each.access().get(made.object()))
+.anyMatch(content -> parts.contains(content) && Contents.isMutableContainer(content));
+}
+
+private static boolean givesValue(Made made, Member member) {
         return !leavesOpen(made.call(), member) || !member.isEmptyIn(made.object());
     }
 
@@ -129,10 +140,10 @@ final class InitialValues {
         }
     }
 
-    private @Nullable Made bestFor(Map<Member, @Nullable Object> known) {
+    private @Nullable Made bestFor(Map<Member, @Nullable Object> known, Copies shared) {
         Made best = null;
         for (int i = 0; i < calls.size() && (best == null || best.matches() < known.size()); i++) {
-            Made made = tryCall(calls.get(i), known);
+            Made made = tryCall(calls.get(i), known, shared);
             if (made != null && (best == null || made.matches() > best.matches())) {
                 best = made;
             }
@@ -142,7 +153,7 @@ final class InitialValues {
     }
 
     /** Returns null when the call does not fit. The constructor gets copies, because it may change its arguments. */
-    private @Nullable Made tryCall(ConstructorCall call, Map<Member, @Nullable Object> known) {
+    private @Nullable Made tryCall(ConstructorCall call, Map<Member, @Nullable Object> known, Copies shared) {
         List<Member> given = call.fields().stream()
                 .filter(field -> known.containsKey(field) || !added.contains(field))
                 .toList();
@@ -151,7 +162,7 @@ final class InitialValues {
         }
         Map<Member, @Nullable Object> arguments = new HashMap<>();
         try {
-            given.forEach(field -> arguments.put(field, copies.of(known.get(field))));
+            given.forEach(field -> arguments.put(field, shared.of(known.get(field))));
         } catch (InvalidMessageException e) {
             return null;
         }
@@ -160,7 +171,7 @@ final class InitialValues {
             return null;
         }
         List<Member> matching = known.keySet().stream()
-                .filter(field -> copies.areSame(known.get(field), field.access().get(object)))
+                .filter(field -> shared.areSame(known.get(field), field.access().get(object)))
                 .toList();
         return matching.containsAll(given) ? new Made(call, arguments, object, matching.size()) : null;
     }

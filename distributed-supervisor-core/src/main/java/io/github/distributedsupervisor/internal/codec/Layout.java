@@ -107,7 +107,7 @@ final class Layout {
         findConstants();
         this.singleton = Singleton.of(type, members, constants.get(SINGLETON));
         this.hooks = new Hooks(type);
-        this.serializesItself = !type.isEnum() && writesItself(type);
+        this.serializesItself = !type.isEnum() && !type.isInterface() && writesItself(type);
         this.readingRunsCode =
                 serializesItself || readResolve != null || (isRecord && !RecordConstructors.onlyAssigns(type));
     }

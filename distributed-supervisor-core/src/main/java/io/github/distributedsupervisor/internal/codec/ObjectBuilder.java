@@ -122,7 +122,7 @@ final class ObjectBuilder {
      *
      * @param incomplete the saved fields whose values refer to an object that is still being read
      */
-    void initialize(InitialValues initialValues, BitSet incomplete, Changes changes) {
+    void initialize(InitialValues initialValues, BitSet incomplete, Copies copies, Changes changes) {
         Map<Member, @Nullable Object> saved = new HashMap<>();
         @Nullable Member[] targets = plan.mapping().targets;
         for (int i = 0; i < targets.length; i++) {
@@ -137,7 +137,7 @@ final class ObjectBuilder {
         }
         try {
             initialValues
-                    .of(saved, !changes.areRefused(), doubt -> problem = changes.add(doubt))
+                    .of(saved, copies, !changes.areRefused(), doubt -> problem = changes.add(doubt))
                     .forEach(this::assign);
         } catch (RuntimeException e) {
             refusedBy("the constructor", e);

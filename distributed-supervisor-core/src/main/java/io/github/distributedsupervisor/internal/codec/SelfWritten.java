@@ -31,14 +31,14 @@ final class SelfWritten {
     private final int id;
     private final Plan plan;
     private final Layout layout;
-    private final Changes changes;
+    private final Changes changes; private final Copies copies;
 
     /** Whether Fory is about to call the constructor of a container, to which it then adds the saved elements. */
     private boolean awaitsContainer;
 
     private @Nullable String problem;
 
-    SelfWritten(int id, Plan plan, Changes changes) {
+    SelfWritten(int id, Plan plan, Changes changes, Copies copies) { this.copies = copies;
         this.id = id;
         this.plan = plan;
         this.layout = plan.mapping().layout;
@@ -177,7 +177,7 @@ final class SelfWritten {
         Stream.of(plan.mapping().targets)
                 .filter(Objects::nonNull)
                 .forEach(member -> saved.put(member, member.access().get(value)));
-        initialValues.of(saved, false, doubt -> {}).forEach((member, initial) -> {
+        initialValues.of(saved, copies, false, doubt -> {}).forEach((member, initial) -> {
             if (member.isEmptyIn(value)) {
                 member.access().set(value, initial);
             }
