@@ -22,7 +22,8 @@ public final class MessageTooLargeException extends InvalidMessageException {
      */
     public MessageTooLargeException(String what, String child, long size, long limit) {
         super(
-                what + " of child '" + child + "': " + size + " bytes, but at most " + limit
+                what + " of child '" + child + "': " + size + " bytes" + (size - limit >= 1 << 20 ? " or more" : "")
+                        + ", but at most " + limit
                         + " are allowed; store large data elsewhere and send a reference to it, or raise the limit",
                 null);
         this.child = child;
@@ -40,7 +41,7 @@ public final class MessageTooLargeException extends InvalidMessageException {
     }
 
     /**
-     * The actual size.
+     * The actual size. For a value that is more than 1 MB above the limits, it is the size at which the writing stopped.
      *
      * @return bytes
      */

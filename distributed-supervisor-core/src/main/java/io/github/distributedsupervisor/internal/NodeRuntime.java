@@ -6,8 +6,10 @@ import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -101,7 +103,16 @@ final class NodeRuntime {
         this.hostList = new HostList(settings.nodes(), directory);
         this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
         this.changes = context.threads().ownThread("leave");
+        if (settings.behaviour().strictValues()) {
+            host.leavesUnreadableStatesTo(record -> UnreadableStates.nextNode(
+                    record,
+                    directory.view(),
+                    context.hazelcast().getCluster().getMembers().stream()
+                            .map(member -> member.getUuid().toString())
+                            .toList()));
+        }
         if (types.codec() instanceof DefaultCodec codec) {
+            codec.follow(ValueRules.ofNode(settings, context.time(), events));
             codec.writesNewestWhen(directory::allReadNewestFormat);
             this.conversion = new RecordConversion(context, host, codec);
 

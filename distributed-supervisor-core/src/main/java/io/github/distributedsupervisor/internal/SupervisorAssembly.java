@@ -20,6 +20,8 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.group.ClusterDatabase;
@@ -102,6 +104,9 @@ public final class SupervisorAssembly {
         SizeLimits limits = settings.sizeLimits();
         HazelcastChecks.check(hazelcast);
         // created before the threads, because it can throw an exception
+        if (codec instanceof DefaultCodec own) { // for the arguments of templates, until NodeRuntime adds the listeners
+            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
+        }
         ChildTypes types =
                 new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
         ThreadPools threads =

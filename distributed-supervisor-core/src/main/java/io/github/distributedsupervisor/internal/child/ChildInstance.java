@@ -271,14 +271,17 @@ final class ChildInstance {
     }
 
     byte[] stateOf(Stateful<?> stateful) {
-        byte[] newest = services.limits().checkState(name, CapturedState.capture(stateful, services.codec()));
-        byte[] kept =
-                new CapturedState(newest, otherState).toBytes(services.limits().state());
         DurableAnswers answers = durable;
-        if (answers == null || !answers.isNewest(kept)) {
-            CapturedState.requireReadable(stateful, newest, services.codec());
-        }
-        return kept;
+        byte[] newest = CapturedState.captureChecked(
+                stateful,
+                services.codec(),
+                state -> state.length > services.limits().state()
+                        || (answers != null && answers.isNewest(withOther(state))));
+        return withOther(services.limits().checkState(name, newest));
+    }
+
+    private byte[] withOther(byte[] newest) {
+        return new CapturedState(newest, otherState).toBytes(services.limits().state());
     }
 
     /** Passes a message to the child. */

@@ -269,6 +269,7 @@ public final class Reconciler {
         return input.view().stableMillis() >= limits.stableAfterMillis()
                 && moves < limits.maxConcurrentMoves()
                 && hasStayed(input, record)
+                && !UnreadableStates.keepsItsNode(record, input.view(), input.now())
                 && !input.view().anyLeaves();
     }
 

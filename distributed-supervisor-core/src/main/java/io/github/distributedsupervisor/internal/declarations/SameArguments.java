@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.declarations;
 
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Arrays;
 import java.util.Objects;
@@ -13,6 +14,9 @@ public record SameArguments(MessageCodec codec) implements BiPredicate<byte[], b
         try {
             Object first = Objects.requireNonNull(codec.decode(one));
             Object second = Objects.requireNonNull(codec.decode(other));
+            if (codec instanceof DefaultCodec usual) {
+                return usual.areSame(first, second);
+            }
             return Objects.deepEquals(first, second) || Arrays.equals(codec.encode(first), codec.encode(second));
         } catch (RuntimeException e) {
             return false; // one of them has the classes of another version

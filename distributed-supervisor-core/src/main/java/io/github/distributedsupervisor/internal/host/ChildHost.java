@@ -41,6 +41,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -258,6 +259,11 @@ public class ChildHost implements Host, ProcessOwner {
     @Override
     public void passivateIdle() {
         stops.passivateIdle();
+    }
+
+    /** Sets the function that names another node for a child whose state cannot be read here, or null for none. */
+    public void leavesUnreadableStatesTo(Function<ChildRecord, @Nullable String> nextNode) {
+        restarts.nextNode = nextNode;
     }
 
     /** From now on no child starts here, not even one that was assigned to this node before. */

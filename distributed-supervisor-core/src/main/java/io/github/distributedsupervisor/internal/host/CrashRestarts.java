@@ -5,10 +5,13 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,9 @@ final class CrashRestarts {
     private final RestartBackOff backOff;
     private final boolean quorum;
     private final Time time;
+
+    /** See {@link ChildHost#leavesUnreadableStatesTo}. */
+    volatile Function<ChildRecord, @Nullable String> nextNode = record -> null;
 
     CrashRestarts(ChildHost host, ControlThread threads, Time time, ChildHost.Limits limits) {
         this.host = host;
@@ -51,7 +57,7 @@ final class CrashRestarts {
                 RunningChild next = host.newProcess(child.record(), child.mailbox);
                 child.backsOff(next);
                 child.runDeferred();
-                afterBackOff(next, RestartDelay.millis(backOff, child.name, failures));
+                afterBackOff(next, failure, RestartDelay.millis(backOff, child.name, failures));
             });
         }
     }
@@ -78,9 +84,14 @@ final class CrashRestarts {
         });
     }
 
-    private void afterBackOff(RunningChild next, long delayMillis) {
+    private void afterBackOff(RunningChild next, @Nullable ChildFailure failure, long delayMillis) {
         Runnable start = () -> host.onControl(next, current -> {
             if (current.is(HostedChild.Stage.BACKING_OFF)) {
+                String other = UnreadableStates.caused(failure) ? nextNode.apply(current.record()) : null;
+                if (other != null) {
+                    host.release(current.name, 0, other, true, reply -> {});
+                    return;
+                }
                 current.startsAgain();
                 next.start(current.record().state(), current.record().spec().shutdown(), host);
             }
