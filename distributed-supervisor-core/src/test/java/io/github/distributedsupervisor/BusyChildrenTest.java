@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -33,11 +34,16 @@ class BusyChildrenTest {
     private TestCluster cluster;
 
     @SupervisedChild(reentrant = true)
-    private final class Room implements Child, Stateful<Integer> {
+    private final class Room extends Desk {}
+
+    private class Desk implements Child, Stateful<Integer> {
         private int count;
 
         @Override
         public Object onCall(Object message) {
+            if (message.equals("endless")) {
+                return new CompletableFuture<>();
+            }
             if (message.equals("poll")) {
                 waiting.incrementAndGet();
                 return remote;
@@ -74,6 +80,7 @@ class BusyChildrenTest {
         cluster = TestCluster.of(
                 nodes,
                 builder -> settings.apply(builder.childType("room", arguments -> new Room())
+                        .childType("desk", arguments -> new Desk())
                         .listener(new SupervisorListener() {
                             @Override
                             public void childStateNotCaptured(ChildId id, String type, String why) {
@@ -179,13 +186,32 @@ class BusyChildrenTest {
         AtomicInteger said = new AtomicInteger();
         await().during(Duration.ofSeconds(12))
                 .until(() -> cluster.nodes.stream()
-                        .allMatch(node -> node.supervisor().<Integer>call("room", "add", Duration.ofMillis(1_900))
+                        .allMatch(node -> node.supervisor().<Integer>call("room", "add", Duration.ofSeconds(5))
                                 == said.incrementAndGet()));
         remote.complete(0);
 
         assertThat(moved.join()).isTrue();
         await().until(() -> cluster.runsOn("room", target));
         assertThat(add("room")).isEqualTo(said.get() + 1);
+    }
+
+    @Test
+    void longPollDoesNotBlockItsNodeAfterAFullMailbox() {
+        start(2, builder -> builder.capacity(3, 100));
+        CompletableFuture<Object> endless = cluster.first()
+                .callAsync(
+                        cluster.first().startChild(room("room"), last().self()).name(), "endless", LONG);
+        cluster.first().cast("room", "wait");
+        await().until(() -> waiting.get() == 1);
+        IntStream.range(0, 3).forEach(i -> last().supervisor().cast("room", "add"));
+        assertThatThrownBy(() -> cluster.first().call("room", "add", Duration.ofSeconds(1)))
+                .isInstanceOf(SupervisorException.class);
+
+        remote.complete(0);
+
+        assertThat(cluster.first().<Integer>call("room", "add", Duration.ofSeconds(20)))
+                .isGreaterThan(4);
+        assertThat(endless).isNotDone();
     }
 
     @Test
@@ -222,7 +248,7 @@ class BusyChildrenTest {
     @Tag("slow")
     void castsToABusyChildOutlastTheirTimeAndItsMove() {
         start(2, builder -> builder.defaults(Defaults.V0_3));
-        occupy(room("room"), "wait");
+        occupy(ChildSpec.of("desk").name("room"), "wait");
         cluster.nodes.forEach(
                 node -> IntStream.range(0, 1_500).forEach(i -> node.supervisor().cast("room", "add")));
         Callable<Integer> inMailbox = () -> cluster.first()

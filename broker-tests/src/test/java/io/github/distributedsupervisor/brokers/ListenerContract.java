@@ -108,6 +108,8 @@ abstract class ListenerContract {
                 .classes(Boot.class, listener)
                 .properties(
                         connection(),
+                        "spring.artemis.mode=native",
+                        "logging.level.org.apache=warn",
                         "destination=" + destination,
                         "spring.kafka.consumer.group-id=" + destination,
                         "spring.kafka.consumer.auto-offset-reset=earliest")

@@ -307,8 +307,8 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public boolean answersInBackground() {
-        return awaitsAnswer() && instance.messages().reentrant();
+    public boolean isReentrant() {
+        return instance.messages().reentrant();
     }
 
     /** How long the oldest open answer has been open. On the thread of the child. */
@@ -441,7 +441,7 @@ public final class ChildProcess implements RunningChild {
     }
 
     private boolean hasMoreToDo() {
-        boolean waiting = open && !over && !mustWait() && (mailbox.size() > 0 || timers.anyDue());
+        boolean waiting = open && !over && !mustWait() && (mailbox.hasNext() || timers.anyDue());
         if (!waiting && orders.isEmpty()) {
             return false; // without asking for the permit, which reads two clocks
         }

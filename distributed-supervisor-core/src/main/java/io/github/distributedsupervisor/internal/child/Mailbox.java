@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mailbox {
 
     /** A call with less time left ends the pause of a reentrant child. */
-    private static final long IMPATIENT_MILLIS = 1_000;
+    private static final long IMPATIENT_MILLIS = 3_000;
 
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
     private final Map<String, Position> senders = new HashMap<>(2);
@@ -28,12 +28,10 @@ public final class Mailbox {
 
     private enum Door {
         OPEN,
-        /** The child is about to be handed off. */
+        /** A reentrant child is to be handed off, and handles messages until then. */
         LEAVING,
-        /** Its hand-off waits for open answers. Messages are refused, unless a caller would run out of time. */
+        /** Like {@link #LEAVING}, but messages wait in the queue, so that the open answers can end. */
         PAUSED,
-        /** Its hand-off still waits for open answers, and it handles messages meanwhile. */
-        AJAR,
         SEALED
     }
 
@@ -74,8 +72,8 @@ public final class Mailbox {
     /** Adds a message to the queue, or returns the reason for a refusal. */
     private synchronized @Nullable Reply accept(Delivery delivery) {
         Envelope envelope = delivery.envelope();
-        if (door == Door.PAUSED && envelope.remainingMillis() <= IMPATIENT_MILLIS) {
-            door = Door.AJAR;
+        if (door == Door.PAUSED && isImpatient(delivery)) {
+            door = Door.LEAVING;
         }
         if (!isOpen()) {
             return refusal;
@@ -108,7 +106,7 @@ public final class Mailbox {
     }
 
     synchronized @Nullable Delivery poll() {
-        Delivery next = queue.poll();
+        Delivery next = door == Door.PAUSED ? null : queue.poll();
         if (next != null) {
             release(next);
         }
@@ -150,7 +148,12 @@ public final class Mailbox {
     }
 
     synchronized boolean isOpen() {
-        return door == Door.OPEN || door == Door.AJAR;
+        return door != Door.SEALED;
+    }
+
+    /** Whether {@link #poll} would return a message. */
+    synchronized boolean hasNext() {
+        return door != Door.PAUSED && !queue.isEmpty();
     }
 
     /** The number of waiting messages. */
@@ -170,44 +173,57 @@ public final class Mailbox {
 
     /** Refuses all waiting and all new messages, so that the senders look for the child on another node. */
     public void seal(@Nullable String betterNode) {
-        close(Door.SEALED, betterNode).run();
+        Reply.Refused reply = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
+        List<Delivery> refused;
+        synchronized (this) {
+            door = Door.SEALED;
+            refusal = reply;
+            refused = List.copyOf(queue);
+            refused.forEach(this::release);
+            queue.clear();
+        }
+        refused.forEach(delivery -> delivery.reply(reply));
     }
 
-    /** Like {@link #seal}, but a reentrant child may handle more messages while its stop waits for open answers. */
-    public void sealForHandOff(@Nullable String betterNode) {
-        close(Door.LEAVING, betterNode).run();
+    /**
+     * Like {@link #seal}, but only when the stop of the child begins. A node whose message is refused sends no other one
+     * until its earlier calls are answered, and one of those may be a long poll.
+     */
+    public synchronized void sealAtStop(@Nullable String betterNode) {
+        door = Door.LEAVING;
+        refusal = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
     }
 
-    synchronized void beginPause() {
-        if (door == Door.LEAVING) {
+    /** Carries out {@link #sealAtStop}. */
+    void stopBegins() {
+        String betterNode;
+        synchronized (this) {
+            if (door == Door.OPEN || door == Door.SEALED) {
+                return;
+            }
+            betterNode = refusal.betterNode();
+        }
+        seal(betterNode);
+    }
+
+    /** Keeps the messages of a child that is to be handed off in the queue, unless a caller has no time for that. */
+    synchronized void pause() {
+        if (door == Door.LEAVING && queue.stream().noneMatch(Mailbox::isImpatient)) {
             door = Door.PAUSED;
         }
     }
 
-    synchronized void admitAgain() {
-        if (door == Door.PAUSED) {
-            door = Door.AJAR;
-        }
+    private static boolean isImpatient(Delivery delivery) {
+        return delivery.envelope().remainingMillis() <= IMPATIENT_MILLIS;
     }
 
-    /** Seals the mailbox of a child whose stop has waited for open answers. */
     void endPause() {
-        Runnable replies;
         synchronized (this) {
-            replies = door == Door.PAUSED || door == Door.AJAR ? close(Door.SEALED, refusal.betterNode()) : () -> {};
+            if (door == Door.PAUSED) {
+                door = Door.LEAVING;
+            }
         }
-        replies.run();
-    }
-
-    /** Returns what refuses the waiting messages, which must run without the lock. */
-    private synchronized Runnable close(Door closed, @Nullable String betterNode) {
-        Reply.Refused reply = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
-        door = closed;
-        refusal = reply;
-        List<Delivery> refused = List.copyOf(queue);
-        refused.forEach(this::release);
-        queue.clear();
-        return () -> refused.forEach(delivery -> delivery.reply(reply));
+        consumer.run();
     }
 
     /** Whether a waiting call keeps the given child waiting. */
@@ -216,7 +232,14 @@ public final class Mailbox {
     }
 
     /** Accepts messages again, after a move was cancelled. */
-    public synchronized void unseal() {
-        door = Door.OPEN;
+    public void unseal() {
+        boolean paused;
+        synchronized (this) {
+            paused = door == Door.PAUSED;
+            door = Door.OPEN;
+        }
+        if (paused) {
+            consumer.run();
+        }
     }
 }

@@ -90,8 +90,8 @@ public interface RunningChild {
     /** Whether the answer to a message is not complete yet. */
     boolean awaitsAnswer();
 
-    /** Whether answers are open, and the child handles other messages meanwhile. Any thread. */
-    default boolean answersInBackground() {
+    /** Whether the child handles other messages while answers are open. Known once it has started. */
+    default boolean isReentrant() {
         return false;
     }
 

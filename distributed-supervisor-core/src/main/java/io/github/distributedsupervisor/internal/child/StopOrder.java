@@ -48,7 +48,9 @@ final class StopOrder implements Runnable {
         process.endIfRequested(); // the child may have asked for its end before this stop
         boolean callOnStop = shutdown.mode() != Shutdown.Mode.BRUTAL_KILL;
         if (process.isOver()) {
-            process.mailbox().endPause();
+            if (!result.isDone()) { // a stop that was given up must leave the mailbox to the next instance
+                process.mailbox().stopBegins();
+            }
             process.disposeOfAbandoned(reason, callOnStop);
             result.complete(new Stopped(Stopped.End.DONE, null));
             return;
@@ -56,7 +58,7 @@ final class StopOrder implements Runnable {
         if (!decided.compareAndSet(false, true)) {
             return;
         }
-        process.mailbox().endPause();
+        process.mailbox().stopBegins();
         limit();
         byte[] state = process.end(reason, capture, callOnStop);
         result.complete(new Stopped(Stopped.End.DONE, state));
@@ -67,13 +69,13 @@ final class StopOrder implements Runnable {
      * moment, so that short answers can end without being followed by others.
      */
     private void serveWhileWaiting() {
-        if (postponed || decided.get() || !process.answersInBackground()) {
+        if (postponed || decided.get() || !process.isReentrant()) {
             return;
         }
         postponed = true;
         Mailbox mailbox = process.mailbox();
-        mailbox.beginPause();
-        cancelWhenDone(List.of(process.after(SHORT_ANSWER.minus(process.ageOfOpenAnswers()), mailbox::admitAgain)));
+        mailbox.pause();
+        cancelWhenDone(List.of(process.after(SHORT_ANSWER.minus(process.ageOfOpenAnswers()), mailbox::endPause)));
     }
 
     /** Returns false when the stop has begun or was given up before. */
@@ -103,7 +105,7 @@ final class StopOrder implements Runnable {
     private void abandon() {
         // the child may already have stopped by itself and been abandoned
         Stopped.End end = process.isOver() ? Stopped.End.DONE : Stopped.End.ABANDONED;
-        process.mailbox().endPause();
+        process.mailbox().stopBegins();
         process.abandon();
         result.complete(new Stopped(end, null));
     }

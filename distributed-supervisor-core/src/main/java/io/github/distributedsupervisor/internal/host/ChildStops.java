@@ -286,7 +286,7 @@ public final class ChildStops {
             return;
         }
         StoredSpec spec = child.record().spec();
-        boolean insist = child.process().answersInBackground();
+        boolean insist = child.process().isReentrant() && child.process().awaitsAnswer();
         stop(
                 child,
                 target == null ? StopReason.PASSIVATED : StopReason.HANDOFF,
@@ -337,10 +337,10 @@ public final class ChildStops {
             @Nullable Runnable stays,
             Consumer<Stopped> then) {
         child.leaves();
-        if (reason == StopReason.TERMINATED) {
+        if (reason == StopReason.TERMINATED || !child.process().isReentrant()) {
             child.mailbox.seal(target);
         } else {
-            child.mailbox.sealForHandOff(target);
+            child.mailbox.sealAtStop(target);
         }
         child.process()
                 .stop(reason, reason != StopReason.TERMINATED, limits, stays == null ? null : handoffTimeout)

@@ -60,6 +60,10 @@ final class Channel {
 
     private long session;
     private long nextSequence;
+    private long sent;
+    /** The number of the last message that the child has taken. Earlier ones cannot be refused any more. */
+    private long taken;
+
     private long pauseMillis;
     private long usedNanos;
     /** Whether the child has taken a message, or was being handed off, since the last check of the deadlines. */
@@ -142,14 +146,14 @@ final class Channel {
     }
 
     /**
-     * Returns whether new messages may be sent. After a refusal this is possible when all replies have arrived; the
+     * Returns whether new messages may be sent. After a refusal this is possible when no other can follow; the
      * refused messages are then put back into the queue.
      */
     private boolean settle() {
         if (!recovering) {
             return true;
         }
-        if (!underWay.isEmpty()) {
+        if (!underWay.isEmpty() && underWay.getLast().number > taken) {
             return false;
         }
         refused.sort(Comparator.comparingLong(pending -> pending.sequence));
@@ -241,6 +245,7 @@ final class Channel {
             return;
         }
         pending.sequence = nextSequence++;
+        pending.number = ++sent;
         pending.delivered = true;
         underWay.add(pending);
         pending.sentNanos = channels.time.nanos();
@@ -280,6 +285,9 @@ final class Channel {
                 pauseMillis = 0;
                 full = false;
                 reached = true;
+                if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
+                    taken = Math.max(taken, pending.number);
+                }
             }
             flush();
         } finally {

@@ -32,6 +32,8 @@ final class Pending {
 
     /** Its number in the channel's session. Guarded by the channel's lock. */
     long sequence;
+    /** Its number among all that the channel has sent, in any session. Guarded by the channel's lock. */
+    long number;
     /** When it was last sent. Guarded by the channel's lock. */
     long sentNanos;
     /** Whether it is a cast that expires only while its child cannot be reached. Set before it is sent. */
