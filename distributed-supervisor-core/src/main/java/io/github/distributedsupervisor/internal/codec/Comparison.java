@@ -189,9 +189,7 @@ final class Comparison {
             return inFields;
         }
         boolean container = Contents.areContainers(original, copy);
-        Difference inOutput = container
-                ? null
-                : ofOutput(written.values(), layout.hooks.outputOf(copy).values());
+        Difference inOutput = container ? null : ofOutput(layout, written.values(), copy);
         if (inFields == null) {
             return inOutput;
         }
@@ -201,8 +199,10 @@ final class Comparison {
         return onlyCaches ? null : inFields;
     }
 
-    /** An object may write the entries of a hash table, whose order is not kept. */
-    private @Nullable Difference ofOutput(@Nullable Object[] originals, @Nullable Object[] others) {
+    /** An object may write a trimmed form of itself, or the entries of a hash table, whose order is not kept. */
+private @Nullable Difference ofOutput(Layout layout, @Nullable Object[] originals, Object copy) {
+if (layout.hooks.writeReplace != null && originals.length == 1 && layout.type.isInstance(originals[0])) { return ofFields(layout, Objects.requireNonNull(originals[0]), copy); }
+@Nullable Object[] others = layout.hooks.outputOf(copy).values();
         return inOrder(originals, others) == null ? null : inAnyOrder(originals, others, 1);
     }
 

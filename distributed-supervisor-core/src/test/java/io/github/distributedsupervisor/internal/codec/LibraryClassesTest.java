@@ -13,6 +13,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
 import com.google.protobuf.ByteString;
+import com.google.common.primitives.ImmutableIntArray;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -109,7 +110,7 @@ class LibraryClassesTest {
                 ImmutableSet.of("a", "b"),
                 ImmutableMap.of("a", 1, "b", 2),
                 ImmutableListMultimap.of(1, 2, 1, 3),
-                Range.atLeast(1),
+                Range.atLeast(1), ImmutableIntArray.of(1, 2, 3).subArray(1, 2),
                 headers,
                 new LinkedMultiValueMap<>(Map.of("a", List.of(1))),
                 MediaType.APPLICATION_JSON,
@@ -125,14 +126,16 @@ class LibraryClassesTest {
                         .isEqualTo(value));
     }
 
-    @Test
-    void adviceForAMediaTypeLeadsToSuccess() {
-        MediaType type = MediaType.parseMediaType("text/plain;charset=UTF-8");
-        DefaultCodec advised = strict("org.springframework.http", "org.springframework.util");
+    record Upload(MediaType type) {}
 
-        assertThatThrownBy(() -> strict().encode(type))
+@Test
+    void adviceForAMediaTypeLeadsToSuccess() {
+        Upload type = new Upload(MediaType.parseMediaType("text/plain;charset=UTF-8")); String own = getClass().getPackageName();
+        DefaultCodec advised = strict(own, "org.springframework.http", "org.springframework.util");
+
+        assertThatThrownBy(() -> strict(own).encode(type))
                 .hasMessageContaining("message-packages=org.springframework.http");
-        assertThatThrownBy(() -> strict("org.springframework.http").encode(type))
+        assertThatThrownBy(() -> strict(own, "org.springframework.http").encode(type))
                 .hasMessageContaining("message-packages=org.springframework.util")
                 .hasMessageNotContaining("fory");
         assertThat(advised.decode(advised.encode(type))).isEqualTo(type);
