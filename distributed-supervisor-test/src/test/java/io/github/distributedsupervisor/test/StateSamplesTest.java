@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.test;
 
-import java.util.Base64;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Stateful;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -80,34 +80,47 @@ class StateSamplesTest {
                 .isInstanceOf(AssertionError.class);
     }
 
-record Comment(String html) { Comment { html = html.replace("&", "&amp;"); } }
+    record Comment(String html) {
+        Comment {
+            html = html.replace("&", "&amp;");
+        }
+    }
 
-record Price1(long cents) {}
+    record Price1(long cents) {}
 
-record Price2(List<Long> amounts) {}
+    record Price2(List<Long> amounts) {}
 
-record Holding(Object captureState) implements Stateful<Object> {
-@Override public void restoreState(Object state) {}
-}
+    record Holding(Object captureState) implements Stateful<Object> {
+        @Override
+        public void restoreState(Object state) {}
+    }
 
-@Test
-void stateThatWouldChangeIsNotKept() {
-Path file = directory.resolve("comment.state");
+    @Test
+    void stateThatWouldChangeIsNotKept() {
+        Path file = directory.resolve("comment.state");
 
-assertThatThrownBy(() -> StateSamples.keep(file, new Holding(new Comment("&")))).hasMessageContaining("the constructor of " + Comment.class.getName());
-assertThat(file).doesNotExist();
-}
+        assertThatThrownBy(() -> StateSamples.keep(file, new Holding(new Comment("&"))))
+                .hasMessageContaining("the constructor of " + Comment.class.getName());
+        assertThat(file).doesNotExist();
+    }
 
-@Test
-void droppedFieldFailsOnlyTheStrictCheck() throws IOException {
-Path file = directory.resolve("price.state");
-Holding child = new Holding(new Price1(500));
-StateSamples.keep(file, child);
-StateSamples.assertRestoresStrictly(file, child);
-String saved = new String(Base64.getMimeDecoder().decode(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
-Files.write(file, Base64.getEncoder().encode(saved.replace(Price1.class.getName(), Price2.class.getName()).getBytes(StandardCharsets.ISO_8859_1)));
+    @Test
+    void droppedFieldFailsOnlyTheStrictCheck() throws IOException {
+        Path file = directory.resolve("price.state");
+        Holding child = new Holding(new Price1(500));
+        StateSamples.keep(file, child);
+        StateSamples.assertRestoresStrictly(file, child);
+        String saved =
+                new String(Base64.getMimeDecoder().decode(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
+        Files.write(
+                file,
+                Base64.getEncoder()
+                        .encode(saved.replace(Price1.class.getName(), Price2.class.getName())
+                                .getBytes(StandardCharsets.ISO_8859_1)));
 
-StateSamples.assertRestores(file, child);
-assertThatThrownBy(() -> StateSamples.assertRestoresStrictly(file, child)).isInstanceOf(AssertionError.class).hasMessageContaining("@RemovedFields(\"cents\")");
-}
+        StateSamples.assertRestores(file, child);
+        assertThatThrownBy(() -> StateSamples.assertRestoresStrictly(file, child))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("@RemovedFields(\"cents\")");
+    }
 }

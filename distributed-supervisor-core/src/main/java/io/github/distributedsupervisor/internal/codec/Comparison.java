@@ -200,9 +200,11 @@ final class Comparison {
     }
 
     /** An object may write a trimmed form of itself, or the entries of a hash table, whose order is not kept. */
-private @Nullable Difference ofOutput(Layout layout, @Nullable Object[] originals, Object copy) {
-if (layout.hooks.writeReplace != null && originals.length == 1 && layout.type.isInstance(originals[0])) { return ofFields(layout, Objects.requireNonNull(originals[0]), copy); }
-@Nullable Object[] others = layout.hooks.outputOf(copy).values();
+    private @Nullable Difference ofOutput(Layout layout, @Nullable Object[] originals, Object copy) {
+        if (layout.hooks.writeReplace != null && originals.length == 1 && layout.type.isInstance(originals[0])) {
+            return ofFields(layout, Objects.requireNonNull(originals[0]), copy);
+        }
+        @Nullable Object[] others = layout.hooks.outputOf(copy).values();
         return inOrder(originals, others) == null ? null : inAnyOrder(originals, others, 1);
     }
 

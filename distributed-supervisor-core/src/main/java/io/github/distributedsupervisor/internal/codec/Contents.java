@@ -1,26 +1,26 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Set;
-import java.util.concurrent.PriorityBlockingQueue;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Date;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,7 +40,11 @@ final class Contents {
                 || (one instanceof Object[] && other instanceof Object[]);
     }
 
-    static boolean keepsOrder(Object container) { return (container instanceof Queue && Layout.isOfJdk(container.getClass()) && !(container instanceof PriorityQueue || container instanceof PriorityBlockingQueue)) || container instanceof List
+    static boolean keepsOrder(Object container) {
+        return (container instanceof Queue
+                        && Layout.isOfJdk(container.getClass())
+                        && !(container instanceof PriorityQueue || container instanceof PriorityBlockingQueue))
+                || container instanceof List
                 || container instanceof Object[]
                 || container instanceof Deque
                 || container instanceof LinkedHashSet
@@ -85,25 +89,34 @@ final class Contents {
         return captured.toArray();
     }
 
-    static boolean isMutableContainer(Object value) { JdkForm form = JdkForms.of(value.getClass()); return form != null && form.filled(); }
+    static boolean isMutableContainer(Object value) {
+        JdkForm form = JdkForms.of(value.getClass());
+        return form != null && form.filled();
+    }
 
-/** A value and the objects to which it refers, by identity. */
-static Set<Object> reachableFrom(Object value) {
-Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
-List<@Nullable Object> open = new ArrayList<>(List.of(value));
-while (!open.isEmpty()) {
-Object next = open.remove(open.size() - 1);
-if (next == null || Types.isSimple(next) || !found.add(next)) { continue; }
-Class<?> type = next.getClass();
-if (type.isArray() || type.isHidden() || Layout.isOfJdk(type)) {
-Collections.addAll(open, Objects.requireNonNullElse(partsOf(type, next), JdkForms.NONE));
-Collections.addAll(open, isMutableContainer(next) ? JdkForm.elementsOf(next) : JdkForms.NONE);
-} else { Layout.of(type).members.forEach(member -> open.add(member.access().get(next))); }
-}
-return found;
-}
+    /** A value and the objects to which it refers, by identity. */
+    static Set<Object> reachableFrom(Object value) {
+        Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<@Nullable Object> open = new ArrayList<>(List.of(value));
+        while (!open.isEmpty()) {
+            Object next = open.remove(open.size() - 1);
+            if (next == null || Types.isSimple(next) || !found.add(next)) {
+                continue;
+            }
+            Class<?> type = next.getClass();
+            if (type.isArray() || type.isHidden() || Layout.isOfJdk(type)) {
+                Collections.addAll(open, Objects.requireNonNullElse(partsOf(type, next), JdkForms.NONE));
+                Collections.addAll(open, isMutableContainer(next) ? JdkForm.elementsOf(next) : JdkForms.NONE);
+            } else {
+                Layout.of(type)
+                        .members
+                        .forEach(member -> open.add(member.access().get(next)));
+            }
+        }
+        return found;
+    }
 
-static boolean definesEquals(Class<?> type) {
+    static boolean definesEquals(Class<?> type) {
         try {
             return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         } catch (NoSuchMethodException e) {

@@ -44,9 +44,11 @@ public final class DefaultCodec implements StateCodec {
     }
 
     /** Whether two values are equal by what is saved of them, whatever their {@code equals} says. */
-public boolean areSame(@Nullable Object one, @Nullable Object other) { return graphs.areSame(one, other); }
+    public boolean areSame(@Nullable Object one, @Nullable Object other) {
+        return graphs.areSame(one, other);
+    }
 
-/** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */
+    /** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */
     public void writesNewestWhen(BooleanSupplier allRead) {
         this.allReadNewest = allRead;
     }
@@ -118,12 +120,23 @@ public boolean areSame(@Nullable Object one, @Nullable Object other) { return gr
 
     @Override
     public void check(Object immutable) {
-        if (!earlier.isAlwaysAllowed(immutable.getClass()) ) { encode(immutable); } else if (!survivesItsConstructors(immutable, 0)) {
-try { encode(immutable); } catch (InvalidMessageException e) {
-if (rules.strict()) { throw e; }
-// a child on this node gets the object itself
-rules.report(new Change(immutable.getClass(), "the constructors in a " + immutable.getClass().getName() + " refuse its own values, so it cannot be sent to another node"));
-}}}
+        if (!earlier.isAlwaysAllowed(immutable.getClass())) {
+            encode(immutable);
+        } else if (!survivesItsConstructors(immutable, 0)) {
+            try {
+                encode(immutable);
+            } catch (InvalidMessageException e) {
+                if (rules.strict()) {
+                    throw e;
+                }
+                // a child on this node gets the object itself
+                rules.report(new Change(
+                        immutable.getClass(),
+                        "the constructors in a " + immutable.getClass().getName()
+                                + " refuse its own values, so it cannot be sent to another node"));
+            }
+        }
+    }
 
     /** Whether each record in an immutable value keeps its components when it is made again. Much faster than a copy. */
     private static boolean survivesItsConstructors(@Nullable Object immutable, int depth) {

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.util.Arrays;
 import io.github.distributedsupervisor.internal.codec.Worker.Written;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.Announcement;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -62,7 +62,7 @@ final class GraphCodec implements Copies {
         Worker worker = take();
         try {
             Written first = worker.write(value, Set.of(), purpose, rules);
-Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
+            Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
             Difference difference = written.difference();
             if (difference != null) {
                 Change change = difference.asChange(value.getClass());
@@ -97,13 +97,16 @@ Written written = first.difference() == null ? first : mended(first, worker, val
     }
 
     /** A value that another thread changes meanwhile, such as a counter, differs from its copy although nothing is lost. */
-private static boolean isAtRest(Written first, Worker worker, Object value, Purpose purpose, ValueRules rules) {
-Written second = worker.write(value, Set.of(), purpose, rules);
-return second.difference() != null && (Arrays.equals(first.bytes(), second.bytes())
-|| Arrays.equals(second.bytes(), worker.write(value, Set.of(), purpose, rules).bytes()));
-}
+    private static boolean isAtRest(Written first, Worker worker, Object value, Purpose purpose, ValueRules rules) {
+        Written second = worker.write(value, Set.of(), purpose, rules);
+        return second.difference() != null
+                && (Arrays.equals(first.bytes(), second.bytes())
+                        || Arrays.equals(
+                                second.bytes(),
+                                worker.write(value, Set.of(), purpose, rules).bytes()));
+    }
 
-private static @Nullable Class<?> replacerOf(Written written) {
+    private static @Nullable Class<?> replacerOf(Written written) {
         Difference difference = written.difference();
         Layout culprit = difference == null ? null : difference.culprit();
         return culprit == null ? null : culprit.hooks.optionalReplacer();

@@ -42,7 +42,8 @@ final class GraphReader extends ReadObjects {
 
     private IdentityHashMap<Object, String> problems = new IdentityHashMap<>(1);
     private @Nullable Cycles cycles;
-    private @Nullable Changes changes; private @Nullable Copies copies;
+    private @Nullable Changes changes;
+    private @Nullable Copies copies;
 
     /** The innermost object that Fory is reading. */
     private @Nullable SelfWritten selfWritten;
@@ -77,9 +78,12 @@ final class GraphReader extends ReadObjects {
         context.reset();
     }
 
-    private Copies copies() { copies = copies == null ? new SharedCopies(classes.copies) : copies; return copies; }
+    private Copies copies() {
+        copies = copies == null ? new SharedCopies(classes.copies) : copies;
+        return copies;
+    }
 
-private Changes changes() {
+    private Changes changes() {
         return Objects.requireNonNull(changes);
     }
 
@@ -426,7 +430,8 @@ private Changes changes() {
         problems = problems.isEmpty() ? problems : new IdentityHashMap<>(1);
         cycles = null;
         backwards = 0;
-        selfWritten = null; copies = null;
+        selfWritten = null;
+        copies = null;
         repeated = 0;
     }
 }

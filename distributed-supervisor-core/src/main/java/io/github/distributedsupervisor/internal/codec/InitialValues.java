@@ -75,7 +75,8 @@ final class InitialValues {
      * @param doubts gets each field whose value is guessed or not known
      * @return the values; a field that is missing there stays as it is
      */
-    Map<Member, @Nullable Object> of(Map<Member, @Nullable Object> saved, Copies shared, boolean guess, Consumer<Change> doubts) {
+    Map<Member, @Nullable Object> of(
+            Map<Member, @Nullable Object> saved, Copies shared, boolean guess, Consumer<Change> doubts) {
         Object plain = hasPlainConstructor ? layout.instantiator().newInstance() : null;
         Map<Member, @Nullable Object> values = new HashMap<>();
         lombokDefaults.forEach((member, method) -> {
@@ -94,7 +95,9 @@ final class InitialValues {
                 : null;
         for (Member member : open) {
             boolean usable = made != null && !isTiedTo(made, member);
-if (made != null && usable && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
+            if (made != null
+                    && usable
+                    && (plain == null ? givesValue(made, member) : isBetterThan(plain, made, member, saved))) {
                 values.put(member, valueIn(made, member, known));
             } else if (plain == null) {
                 values.put(member, fallback(member, usable || layout.isRecord, guess, doubts));
@@ -106,15 +109,22 @@ if (made != null && usable && (plain == null ? givesValue(made, member) : isBett
     }
 
     /** Whether a value refers to the object that was made, or wraps one of its collections, and so cannot be moved. */
-private boolean isTiedTo(Made made, Member member) {
-Object value = member.access().get(made.object());
-if (value == null || Types.isSimple(value) || made.arguments().values().stream().anyMatch(each -> each == value)) { return false; }
-Set<Object> parts = Contents.reachableFrom(value);
-return parts.contains(made.object()) || layout.members.stream().filter(each -> !added.contains(each)).map(each -> each.access().get(made.object()))
-.anyMatch(content -> parts.contains(content) && Contents.isMutableContainer(content));
-}
+    private boolean isTiedTo(Made made, Member member) {
+        Object value = member.access().get(made.object());
+        if (value == null
+                || Types.isSimple(value)
+                || made.arguments().values().stream().anyMatch(each -> each == value)) {
+            return false;
+        }
+        Set<Object> parts = Contents.reachableFrom(value);
+        return parts.contains(made.object())
+                || layout.members.stream()
+                        .filter(each -> !added.contains(each))
+                        .map(each -> each.access().get(made.object()))
+                        .anyMatch(content -> parts.contains(content) && Contents.isMutableContainer(content));
+    }
 
-private static boolean givesValue(Made made, Member member) {
+    private static boolean givesValue(Made made, Member member) {
         return !leavesOpen(made.call(), member) || !member.isEmptyIn(made.object());
     }
 

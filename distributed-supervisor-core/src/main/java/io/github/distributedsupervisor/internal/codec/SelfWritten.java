@@ -31,14 +31,16 @@ final class SelfWritten {
     private final int id;
     private final Plan plan;
     private final Layout layout;
-    private final Changes changes; private final Copies copies;
+    private final Changes changes;
+    private final Copies copies;
 
     /** Whether Fory is about to call the constructor of a container, to which it then adds the saved elements. */
     private boolean awaitsContainer;
 
     private @Nullable String problem;
 
-    SelfWritten(int id, Plan plan, Changes changes, Copies copies) { this.copies = copies;
+    SelfWritten(int id, Plan plan, Changes changes, Copies copies) {
+        this.copies = copies;
         this.id = id;
         this.plan = plan;
         this.layout = plan.mapping().layout;

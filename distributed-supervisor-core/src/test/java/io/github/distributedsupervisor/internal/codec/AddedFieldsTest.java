@@ -130,24 +130,28 @@ class AddedFieldsTest {
                 .hasMessageContaining("constructor without parameters");
     }
 
-@ParameterizedTest
-@ValueSource(strings = {"Collections.unmodifiableList(log)", "List.of(this)"})
-void valueThatBelongsToAnotherObjectIsNotTaken(String value) {
-Versions next = next("static class A { FIELDS Object view; A(List<String> log) { this.log = log; view = " + value + "; } }", "-proc:none");
+    @ParameterizedTest
+    @ValueSource(strings = {"Collections.unmodifiableList(log)", "List.of(this)"})
+    void valueThatBelongsToAnotherObjectIsNotTaken(String value) {
+        Versions next = next(
+                "static class A { FIELDS Object view; A(List<String> log) { this.log = log; view = " + value + "; } }",
+                "-proc:none");
 
-assertThatThrownBy(() -> next.strictCodec().decode(saved)).hasMessageContaining("'view'");
-}
+        assertThatThrownBy(() -> next.strictCodec().decode(saved)).hasMessageContaining("'view'");
+    }
 
-@Test
-void sharedArgumentIsCopiedOnce() {
-String classes = "static int made; static int made() { return made; } static class Catalog { Catalog() { made++; } }"
-+ " static class Line { Catalog catalog; NEW Line(Catalog catalog) { this.catalog = catalog; } }"
-+ " static Object value() { return Collections.nCopies(100, new Catalog()).stream().map(Line::new).toList(); }";
-Versions next = next(classes.replace("NEW", "int limit = 50;"), "-proc:none");
+    @Test
+    void sharedArgumentIsCopiedOnce() {
+        String classes =
+                "static int made; static int made() { return made; } static class Catalog { Catalog() { made++; } }"
+                        + " static class Line { Catalog catalog; NEW Line(Catalog catalog) { this.catalog = catalog; } }"
+                        + " static Object value() { return Collections.nCopies(100, new Catalog()).stream().map(Line::new).toList(); }";
+        Versions next = next(classes.replace("NEW", "int limit = 50;"), "-proc:none");
 
-List<?> lines = (List<?>) next.strictCodec().decode(next(classes.replace("NEW", ""), "-proc:none").write());
+        List<?> lines = (List<?>) next.strictCodec()
+                .decode(next(classes.replace("NEW", ""), "-proc:none").write());
 
-assertThat(lines).extracting("limit").containsOnly(50);
-assertThat(next.<Integer>get("made")).isLessThan(5);
-}
+        assertThat(lines).extracting("limit").containsOnly(50);
+        assertThat(next.<Integer>get("made")).isLessThan(5);
+    }
 }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -30,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -268,28 +268,39 @@ class ChangedValuesTest {
         assertThatThrownBy(() -> strict.check(new Post(new Comment("&")))).hasMessageContaining("'html'");
     }
 
-    record Sealed(String text) { Sealed { if (text.startsWith("#")) { throw new IllegalArgumentException("sealed already"); } text = "#" + text; } }
+    record Sealed(String text) {
+        Sealed {
+            if (text.startsWith("#")) {
+                throw new IllegalArgumentException("sealed already");
+            }
+            text = "#" + text;
+        }
+    }
 
-@Test
-void messageThatWorksOnlyOnTheSameNodeIsRefusedOnlyInStrictMode() {
-lenient.check(new Sealed("a"));
+    @Test
+    void messageThatWorksOnlyOnTheSameNodeIsRefusedOnlyInStrictMode() {
+        lenient.check(new Sealed("a"));
 
-assertThat(reported).singleElement().asString().contains("Sealed", "another node");
-assertThatThrownBy(() -> strict.check(new Sealed("a"))).hasMessageContaining("sealed already");
-}
+        assertThat(reported).singleElement().asString().contains("Sealed", "another node");
+        assertThatThrownBy(() -> strict.check(new Sealed("a"))).hasMessageContaining("sealed already");
+    }
 
-/** Its constructor stands for another thread that counts between the writing and the comparison. */
-record Busy() { static final AtomicLong COUNTER = new AtomicLong();
+    /** Its constructor stands for another thread that counts between the writing and the comparison. */
+    record Busy() {
+        static final AtomicLong COUNTER = new AtomicLong();
 
-Busy { COUNTER.incrementAndGet(); } }
+        Busy {
+            COUNTER.incrementAndGet();
+        }
+    }
 
-@Test
-void valueThatChangesWhileItIsWrittenIsOnlyReported() {
-assertThat(strict.encode(List.of(Busy.COUNTER, new Busy()))).isNotEmpty();
-assertThat(reported).singleElement().asString().contains("other thread");
-}
+    @Test
+    void valueThatChangesWhileItIsWrittenIsOnlyReported() {
+        assertThat(strict.encode(List.of(Busy.COUNTER, new Busy()))).isNotEmpty();
+        assertThat(reported).singleElement().asString().contains("other thread");
+    }
 
-private Object afterThreeTrips(Object value) {
+    private Object afterThreeTrips(Object value) {
         Object copy = value;
         for (int i = 0; i < 3; i++) {
             copy = strict.decode(strict.encode(copy));

@@ -12,8 +12,8 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
-import com.google.protobuf.ByteString;
 import com.google.common.primitives.ImmutableIntArray;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
@@ -110,7 +110,8 @@ class LibraryClassesTest {
                 ImmutableSet.of("a", "b"),
                 ImmutableMap.of("a", 1, "b", 2),
                 ImmutableListMultimap.of(1, 2, 1, 3),
-                Range.atLeast(1), ImmutableIntArray.of(1, 2, 3).subArray(1, 2),
+                Range.atLeast(1),
+                ImmutableIntArray.of(1, 2, 3).subArray(1, 2),
                 headers,
                 new LinkedMultiValueMap<>(Map.of("a", List.of(1))),
                 MediaType.APPLICATION_JSON,
@@ -128,9 +129,10 @@ class LibraryClassesTest {
 
     record Upload(MediaType type) {}
 
-@Test
+    @Test
     void adviceForAMediaTypeLeadsToSuccess() {
-        Upload type = new Upload(MediaType.parseMediaType("text/plain;charset=UTF-8")); String own = getClass().getPackageName();
+        Upload type = new Upload(MediaType.parseMediaType("text/plain;charset=UTF-8"));
+        String own = getClass().getPackageName();
         DefaultCodec advised = strict(own, "org.springframework.http", "org.springframework.util");
 
         assertThatThrownBy(() -> strict(own).encode(type))
@@ -180,7 +182,9 @@ class LibraryClassesTest {
 
         assertThat(next.strictCodec().decode(bytes)).isEqualTo(next.get("value"));
         Files.delete(Path.of(next.loader().getResource(Renames.FILE).toURI()));
-assertThat(new DefaultCodec(next.loader(), Set.of("shop", "com.google")).decode(next.write())).as("the old names are not written again").isEqualTo(next.get("value"));
+        assertThat(new DefaultCodec(next.loader(), Set.of("shop", "com.google")).decode(next.write()))
+                .as("the old names are not written again")
+                .isEqualTo(next.get("value"));
     }
 
     @Test

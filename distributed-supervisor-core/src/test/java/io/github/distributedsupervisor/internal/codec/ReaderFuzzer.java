@@ -49,9 +49,15 @@ public final class ReaderFuzzer {
         }
     }
 
-    static byte[] withHeader(byte[] content) { return ByteBuffer.allocate(2 + content.length).put(GraphCodec.MARK).put((byte) 7).put(content).array(); }
+    static byte[] withHeader(byte[] content) {
+        return ByteBuffer.allocate(2 + content.length)
+                .put(GraphCodec.MARK)
+                .put((byte) 7)
+                .put(content)
+                .array();
+    }
 
-public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException {
         List<Object> values = new ArrayList<>(JdkValuesTest.values());
         JdkValuesTest.holders().forEach(values::add);
         JdkValuesTest.collections().forEach(make -> values.add(make.apply(List.of(3, 1, 2))));

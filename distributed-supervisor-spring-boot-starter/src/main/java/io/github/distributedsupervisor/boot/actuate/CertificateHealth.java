@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import java.util.Map;
 import java.util.Objects;
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * Adds the member's certificate to the details. It leaves the status alone: open connections outlast the certificate, and a
@@ -12,10 +12,20 @@ import io.github.distributedsupervisor.boot.internal.member.OwnMember;
  */
 record CertificateHealth(HealthIndicator supervisors, OwnMember member) implements HealthIndicator {
 
-@Override
-public Health health() {
-Health health = Objects.requireNonNull(supervisors.health());
-Health.Builder builder = Health.status(health.getStatus()).withDetails(health.getDetails());
-member.certificateExpiry().ifPresent(expiry -> builder.withDetail("member-certificate", Map.of("subject", expiry.subject(), "expires", expiry.expires(), "validity", expiry.validity())));
-return builder.build();
-}}
+    @Override
+    public Health health() {
+        Health health = Objects.requireNonNull(supervisors.health());
+        Health.Builder builder = Health.status(health.getStatus()).withDetails(health.getDetails());
+        member.certificateExpiry()
+                .ifPresent(expiry -> builder.withDetail(
+                        "member-certificate",
+                        Map.of(
+                                "subject",
+                                expiry.subject(),
+                                "expires",
+                                expiry.expires(),
+                                "validity",
+                                expiry.validity())));
+        return builder.build();
+    }
+}

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -22,7 +22,9 @@ class SupervisorHealthAutoConfiguration {
     @ConditionalOnMissingBean(name = {"distributedSupervisorHealthIndicator", "distributedSupervisorHealthContributor"})
     HealthIndicator distributedSupervisorHealthIndicator(ListableBeanFactory beanFactory) {
         HealthIndicator supervisors = new SupervisorHealthIndicator(Supervisors.of(beanFactory));
-OwnMember member = beanFactory.getBeanProvider(OwnMember.class).getIfAvailable();
-return member == null || member.certificateExpiry().isEmpty() ? supervisors : new CertificateHealth(supervisors, member);
+        OwnMember member = beanFactory.getBeanProvider(OwnMember.class).getIfAvailable();
+        return member == null || member.certificateExpiry().isEmpty()
+                ? supervisors
+                : new CertificateHealth(supervisors, member);
     }
 }

@@ -73,8 +73,11 @@ enum SupervisorMeter {
             "records.unconverted",
             Kind.GAUGE,
             "Records of this node whose arguments or state are still in the format of an earlier version."),
-    CERTIFICATE_REMAINING("certificate.remaining", Kind.GAUGE, "Seconds until the certificate of this node, or that of its authority, expires. Only with cluster.ssl.bundle."),
-AUDIT(
+    CERTIFICATE_REMAINING(
+            "certificate.remaining",
+            Kind.GAUGE,
+            "Seconds until the certificate of this node, or that of its authority, expires. Only with cluster.ssl.bundle."),
+    AUDIT(
             "audit",
             Kind.COUNTER,
             "Children that this node coordinates and that were missing, ran twice, or ran without a record for more"

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -44,13 +44,23 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         registries.add(registry);
         for (DistributedSupervisor supervisor : Supervisors.of(beanFactory).all()) {
             bind(supervisor, registry);
-beanFactory.getBeanProvider(OwnMember.class).ifAvailable(member -> bindCertificate(member, supervisor.name(), registry));
-}}
+            beanFactory
+                    .getBeanProvider(OwnMember.class)
+                    .ifAvailable(member -> bindCertificate(member, supervisor.name(), registry));
+        }
+    }
 
-private static void bindCertificate(OwnMember member, String supervisor, MeterRegistry registry) {
-if (member.certificateExpiry().isPresent()) {
-SupervisorMeter.CERTIFICATE_REMAINING.gauge(registry, member, each -> each.certificateExpiry().map(expiry -> (double) expiry.remaining().toSeconds()).orElse(Double.NaN), supervisor);
-}}
+    private static void bindCertificate(OwnMember member, String supervisor, MeterRegistry registry) {
+        if (member.certificateExpiry().isPresent()) {
+            SupervisorMeter.CERTIFICATE_REMAINING.gauge(
+                    registry,
+                    member,
+                    each -> each.certificateExpiry()
+                            .map(expiry -> (double) expiry.remaining().toSeconds())
+                            .orElse(Double.NaN),
+                    supervisor);
+        }
+    }
 
     private static void bind(DistributedSupervisor supervisor, MeterRegistry registry) {
         String name = supervisor.name();

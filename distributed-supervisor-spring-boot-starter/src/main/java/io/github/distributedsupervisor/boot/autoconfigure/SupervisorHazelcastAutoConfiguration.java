@@ -69,7 +69,8 @@ class SupervisorHazelcastAutoConfiguration {
     }
 
     @Bean
-    OwnMember supervisorOwnMember(SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
+    OwnMember supervisorOwnMember(
+            SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
         return new OwnMember(properties.cluster(), bundles, environment);
     }
 

@@ -1,11 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import java.time.Instant;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,12 +15,16 @@ import io.github.distributedsupervisor.boot.internal.member.TlsProbe;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -43,6 +41,8 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -190,62 +190,96 @@ class ClusterTlsTest {
     }
 
     @Test
-@Tag("slow")
-void certificateThatArrivesEarlyIsAppliedWhenItBecomesValid(CapturedOutput output) throws Exception {
-Instant end = Instant.now().plusSeconds(20);
-TestCertificate old = ours.issue("old", end.minusSeconds(100), end);
-Path file = Files.writeString(folder.resolve("tls.pem"), old.certificatePem() + old.keyPem());
-node().withPropertyValues(BUNDLE, "spring.ssl.bundle.watch.file.quiet-period=100ms", PEM + "reload-on-update=true", PEM + "keystore.certificate=" + file, PEM + "keystore.private-key=" + file,
-PEM + "truststore.certificate=" + Files.writeString(folder.resolve("ca.crt"), ours.certificatePem())).run(running -> {
-TestCertificate renewed = ours.issue("renewed", Instant.now().plusSeconds(6), end.plusSeconds(1_000));
-Files.writeString(file, renewed.certificatePem() + renewed.keyPem());
+    @Tag("slow")
+    void certificateThatArrivesEarlyIsAppliedWhenItBecomesValid(CapturedOutput output) throws Exception {
+        Instant end = Instant.now().plusSeconds(20);
+        TestCertificate old = ours.issue("old", end.minusSeconds(100), end);
+        Path file = Files.writeString(folder.resolve("tls.pem"), old.certificatePem() + old.keyPem());
+        node().withPropertyValues(
+                        BUNDLE,
+                        "spring.ssl.bundle.watch.file.quiet-period=100ms",
+                        PEM + "reload-on-update=true",
+                        PEM + "keystore.certificate=" + file,
+                        PEM + "keystore.private-key=" + file,
+                        PEM + "truststore.certificate="
+                                + Files.writeString(folder.resolve("ca.crt"), ours.certificatePem()))
+                .run(running -> {
+                    TestCertificate renewed =
+                            ours.issue("renewed", Instant.now().plusSeconds(6), end.plusSeconds(1_000));
+                    Files.writeString(file, renewed.certificatePem() + renewed.keyPem());
 
-await().until(() -> output.getAll().contains("use the reloaded SSL bundle") && Instant.now().isAfter(end));
+                    await().until(() -> output.getAll().contains("use the reloaded SSL bundle")
+                            && Instant.now().isAfter(end));
 
-assertThat(output).contains("is not valid before");
-pem(node(running), renewed, ours).run(late -> awaitNodes(running, 2));
-});
-}
+                    assertThat(output).contains("is not valid before");
+                    pem(node(running), renewed, ours).run(late -> awaitNodes(running, 2));
+                });
+    }
 
-@Test
-void expiryIsInTheLogTheHealthAndAMeter(CapturedOutput output) throws Exception {
-String actuate = "io.github.distributedsupervisor.boot.actuate.Supervisor";
-pem(node(), ours.issue("rooms", Instant.now().minusSeconds(60), Instant.now().plusSeconds(3_600)), ours)
-.withConfiguration(AutoConfigurations.of(Class.forName(actuate + "HealthAutoConfiguration"), Class.forName(actuate + "MetricsAutoConfiguration")))
-.withBean(SimpleMeterRegistry.class).run(context -> {
-MeterRegistry registry = context.getBean(MeterRegistry.class);
-context.getBean(MeterBinder.class).bindTo(registry);
-Health health = context.getBean(HealthIndicator.class).health();
+    @Test
+    void expiryIsInTheLogTheHealthAndAMeter(CapturedOutput output) throws Exception {
+        String actuate = "io.github.distributedsupervisor.boot.actuate.Supervisor";
+        pem(
+                        node(),
+                        ours.issue(
+                                "rooms",
+                                Instant.now().minusSeconds(60),
+                                Instant.now().plusSeconds(3_600)),
+                        ours)
+                .withConfiguration(AutoConfigurations.of(
+                        Class.forName(actuate + "HealthAutoConfiguration"),
+                        Class.forName(actuate + "MetricsAutoConfiguration")))
+                .withBean(SimpleMeterRegistry.class)
+                .run(context -> {
+                    MeterRegistry registry = context.getBean(MeterRegistry.class);
+                    context.getBean(MeterBinder.class).bindTo(registry);
+                    Health health = context.getBean(HealthIndicator.class).health();
 
-assertThat(output).contains("'CN=rooms' of the SSL bundle 'members' expires at");
-assertThat(health.getStatus().getCode()).isEqualTo("UP");
-assertThat(health.getDetails()).containsKey("default").extractingByKey("member-certificate").asString().contains("CN=rooms", "EXPIRES_SOON");
-assertThat(registry.get("distributed.supervisor.certificate.remaining").gauge().value()).isBetween(3_000.0, 3_600.0);
-});
-}
+                    assertThat(output).contains("'CN=rooms' of the SSL bundle 'members' expires at");
+                    assertThat(health.getStatus().getCode()).isEqualTo("UP");
+                    assertThat(health.getDetails())
+                            .containsKey("default")
+                            .extractingByKey("member-certificate")
+                            .asString()
+                            .contains("CN=rooms", "EXPIRES_SOON");
+                    assertThat(registry.get("distributed.supervisor.certificate.remaining")
+                                    .gauge()
+                                    .value())
+                            .isBetween(3_000.0, 3_600.0);
+                });
+    }
 
-@Test
-void requiredTlsFailsTheStartWithTheCause() {
-ApplicationContextRunner required = node().withPropertyValues("distributed-supervisor.cluster.ssl.required=true");
+    @Test
+    void requiredTlsFailsTheStartWithTheCause() {
+        ApplicationContextRunner required =
+                node().withPropertyValues("distributed-supervisor.cluster.ssl.required=true");
 
-required.run(context -> assertFailed(context, "bundle is not set."));
-required.withPropertyValues("distributed-supervisor.cluster.ssl.bundle=${NO_SUCH_BUNDLE:}").run(context -> assertFailed(context, "NO_SUCH_BUNDLE"));
-required.withPropertyValues("distributed-supervisor.cluster.ssl.bundel=members").run(context -> assertFailed(context, "ssl.bundel"));
-}
+        required.run(context -> assertFailed(context, "bundle is not set."));
+        required.withPropertyValues("distributed-supervisor.cluster.ssl.bundle=${NO_SUCH_BUNDLE:}")
+                .run(context -> assertFailed(context, "NO_SUCH_BUNDLE"));
+        required.withPropertyValues("distributed-supervisor.cluster.ssl.bundel=members")
+                .run(context -> assertFailed(context, "ssl.bundel"));
+    }
 
-@Test
-@Tag("slow")
-void otherServiceOfTheSameAuthorityIsNoMember(CapturedOutput output) throws Exception {
-String names = "distributed-supervisor.cluster.ssl.allowed-names=CN=rooms";
-pem(node(), ours.issue("rooms"), ours).withPropertyValues(names).run(rooms -> {
-pem(node(rooms), ours.issue("billing"), ours).run(billing -> assertFailed(billing, "has refused this node"));
-assertThat(output).contains("allowed-names has neither the subject 'CN=billing'");
-pem(node(rooms), ours.issue("rooms"), ours).withPropertyValues(names).run(second -> awaitNodes(rooms, 2));
-});
-pem(node(), ours.issue("billing"), ours).run(billing -> pem(node(billing), ours.issue("rooms"), ours).withPropertyValues(names).run(rooms -> assertFailed(rooms, "CN=billing")));
-}
+    @Test
+    @Tag("slow")
+    void otherServiceOfTheSameAuthorityIsNoMember(CapturedOutput output) throws Exception {
+        String names = "distributed-supervisor.cluster.ssl.allowed-names=CN=rooms";
+        pem(node(), ours.issue("rooms"), ours).withPropertyValues(names).run(rooms -> {
+            pem(node(rooms), ours.issue("billing"), ours)
+                    .run(billing -> assertFailed(billing, "has refused this node"));
+            assertThat(output).contains("allowed-names has neither the subject 'CN=billing'");
+            pem(node(rooms), ours.issue("rooms"), ours)
+                    .withPropertyValues(names)
+                    .run(second -> awaitNodes(rooms, 2));
+        });
+        pem(node(), ours.issue("billing"), ours)
+                .run(billing -> pem(node(billing), ours.issue("rooms"), ours)
+                        .withPropertyValues(names)
+                        .run(rooms -> assertFailed(rooms, "CN=billing")));
+    }
 
-/** Waits until the node has read the list. */
+    /** Waits until the node has read the list. */
     private static void awaitRole(ApplicationContext context, Kind kind) {
         await().until(() -> context.getBean(DistributedSupervisor.class)
                 .operations()

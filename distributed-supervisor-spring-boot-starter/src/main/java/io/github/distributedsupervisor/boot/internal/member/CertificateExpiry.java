@@ -10,11 +10,17 @@ import java.time.Instant;
  */
 public record CertificateExpiry(String subject, Instant expires, Duration remaining, Validity validity) {
 
-/** How urgent the renewal is. */
-public enum Validity { VALID, EXPIRES_SOON, EXPIRED }
+    /** How urgent the renewal is. */
+    public enum Validity {
+        VALID,
+        EXPIRES_SOON,
+        EXPIRED
+    }
 
-static CertificateExpiry of(String subject, Instant expires, Instant now, Duration threshold) {
-Duration remaining = Duration.between(now, expires);
-Validity whileValid = remaining.compareTo(threshold) <= 0 ? Validity.EXPIRES_SOON : Validity.VALID;
-return new CertificateExpiry(subject, expires, remaining, remaining.isNegative() ? Validity.EXPIRED : whileValid);
-}}
+    static CertificateExpiry of(String subject, Instant expires, Instant now, Duration threshold) {
+        Duration remaining = Duration.between(now, expires);
+        Validity whileValid = remaining.compareTo(threshold) <= 0 ? Validity.EXPIRES_SOON : Validity.VALID;
+        return new CertificateExpiry(
+                subject, expires, remaining, remaining.isNegative() ? Validity.EXPIRED : whileValid);
+    }
+}

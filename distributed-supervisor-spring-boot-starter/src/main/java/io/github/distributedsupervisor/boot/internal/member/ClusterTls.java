@@ -1,11 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.member;
 
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.MemberTls;
@@ -13,46 +7,49 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import io.github.distributedsupervisor.exception.MemberTlsException;
-import java.security.KeyStore;
-import java.security.KeyStoreException;
-import javax.net.ssl.SSLContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
-import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /** Starts members with the SSL bundle that {@code cluster.ssl.bundle} names, and follows its reloads. */
 public final class ClusterTls {
 
     static final String SEE = "See docs/security.md.";
 
-private static final String PROPERTY = TlsSettings.BUNDLE;
+    private static final String PROPERTY = TlsSettings.BUNDLE;
 
-/** Spring Boot's setting for its own check of certificates. */
-private static final String THRESHOLD = "management.health.ssl.certificate-validity-warning-threshold";
+    /** Spring Boot's setting for its own check of certificates. */
+    private static final String THRESHOLD = "management.health.ssl.certificate-validity-warning-threshold";
 
-private static final Duration USUAL_THRESHOLD = Duration.ofDays(14);
+    private static final Duration USUAL_THRESHOLD = Duration.ofDays(14);
 
     private final String name;
     private final boolean standbyIfRefused;
     private final Renewals renewals;
-private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
-Thread thread = new Thread(task, "supervisor-certificates"); thread.setDaemon(true); return thread; });
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "supervisor-certificates");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     @SuppressWarnings("FutureReturnValueIgnored") // close ends the task
-private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {
+    private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {
         this.name = name;
         this.standbyIfRefused = standbyIfRefused;
-        this.renewals = renewals; renewals.tick(); timer.scheduleWithFixedDelay(renewals::tick, 1, 1, TimeUnit.SECONDS);
+        this.renewals = renewals;
+        renewals.tick();
+        timer.scheduleWithFixedDelay(renewals::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Returns null if TLS is off. */
@@ -64,10 +61,13 @@ private ClusterTls(String name, boolean standbyIfRefused, Renewals renewals) {
         try {
             SslBundles bundles = provider.getIfAvailable(DefaultSslBundleRegistry::new);
             AllowedNames allowed = new AllowedNames(cluster.ssl().allowedNames());
-Duration threshold = Binder.get(environment).bind(THRESHOLD, Duration.class).orElseGet(() -> USUAL_THRESHOLD);
-Renewals renewals = new Renewals(Credentials.of(name, bundles.getBundle(name), allowed), threshold, Instant::now);
-bundles.addBundleUpdateHandler(name, bundle -> renewals.reload(() -> Credentials.of(name, bundle, allowed)));
-return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
+            Duration threshold =
+                    Binder.get(environment).bind(THRESHOLD, Duration.class).orElseGet(() -> USUAL_THRESHOLD);
+            Renewals renewals =
+                    new Renewals(Credentials.of(name, bundles.getBundle(name), allowed), threshold, Instant::now);
+            bundles.addBundleUpdateHandler(
+                    name, bundle -> renewals.reload(() -> Credentials.of(name, bundle, allowed)));
+            return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
         } catch (NoSuchSslBundleException e) {
             throw new InvalidSupervisorSetupException(
                     PROPERTY + " is '" + name + "', but there is no such SSL bundle.",
@@ -78,8 +78,7 @@ return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
 
     /** Fails before any bean exists, so that the member of the application opens no plain port. */
     public static void requireOwnConfig(ConfigurableListableBeanFactory beans, Environment environment) {
-        if (TlsSettings.check(environment)
-                && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
+        if (TlsSettings.check(environment) && !beans.containsBeanDefinition(HazelcastConfigs.OWN_CONFIG)) {
             throw notInstalled();
         }
     }
@@ -109,7 +108,11 @@ return new ClusterTls(name, cluster.type() == ClusterType.DATABASE, renewals);
         }
     }
 
-    Optional<CertificateExpiry> expiry() { return renewals.expiry(); }
+    Optional<CertificateExpiry> expiry() {
+        return renewals.expiry();
+    }
 
-void close() { timer.shutdownNow(); }
+    void close() {
+        timer.shutdownNow();
+    }
 }

@@ -1,15 +1,15 @@
 package io.github.distributedsupervisor.boot.internal.member;
 
-import org.springframework.core.env.Environment;
-import java.util.Optional;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /** Creates the Hazelcast member of an application that has no Hazelcast configuration of its own. */
@@ -34,13 +34,19 @@ public final class OwnMember implements AutoCloseable {
     }
 
     /** Empty without TLS. */
-public Optional<CertificateExpiry> certificateExpiry() { return tls == null ? Optional.empty() : tls.expiry(); }
+    public Optional<CertificateExpiry> certificateExpiry() {
+        return tls == null ? Optional.empty() : tls.expiry();
+    }
 
-/** Stops watching the certificates. The member is a bean of its own. */
-@Override
-public void close() { if (tls != null) { tls.close(); } }
+    /** Stops watching the certificates. The member is a bean of its own. */
+    @Override
+    public void close() {
+        if (tls != null) {
+            tls.close();
+        }
+    }
 
-private static HazelcastInstance plain(Config config) {
+    private static HazelcastInstance plain(Config config) {
         return StringUtils.hasText(config.getInstanceName())
                 ? Hazelcast.getOrCreateHazelcastInstance(config)
                 : Hazelcast.newHazelcastInstance(config);
