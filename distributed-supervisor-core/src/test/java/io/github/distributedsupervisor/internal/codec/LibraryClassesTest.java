@@ -12,6 +12,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Range;
+import com.google.common.primitives.ImmutableIntArray;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.Struct;
@@ -110,6 +111,7 @@ class LibraryClassesTest {
                 ImmutableMap.of("a", 1, "b", 2),
                 ImmutableListMultimap.of(1, 2, 1, 3),
                 Range.atLeast(1),
+                ImmutableIntArray.of(1, 2, 3).subArray(1, 2),
                 headers,
                 new LinkedMultiValueMap<>(Map.of("a", List.of(1))),
                 MediaType.APPLICATION_JSON,
@@ -125,14 +127,17 @@ class LibraryClassesTest {
                         .isEqualTo(value));
     }
 
+    record Upload(MediaType type) {}
+
     @Test
     void adviceForAMediaTypeLeadsToSuccess() {
-        MediaType type = MediaType.parseMediaType("text/plain;charset=UTF-8");
-        DefaultCodec advised = strict("org.springframework.http", "org.springframework.util");
+        Upload type = new Upload(MediaType.parseMediaType("text/plain;charset=UTF-8"));
+        String own = getClass().getPackageName();
+        DefaultCodec advised = strict(own, "org.springframework.http", "org.springframework.util");
 
-        assertThatThrownBy(() -> strict().encode(type))
+        assertThatThrownBy(() -> strict(own).encode(type))
                 .hasMessageContaining("message-packages=org.springframework.http");
-        assertThatThrownBy(() -> strict("org.springframework.http").encode(type))
+        assertThatThrownBy(() -> strict(own, "org.springframework.http").encode(type))
                 .hasMessageContaining("message-packages=org.springframework.util")
                 .hasMessageNotContaining("fory");
         assertThat(advised.decode(advised.encode(type))).isEqualTo(type);
@@ -177,7 +182,9 @@ class LibraryClassesTest {
 
         assertThat(next.strictCodec().decode(bytes)).isEqualTo(next.get("value"));
         Files.delete(Path.of(next.loader().getResource(Renames.FILE).toURI()));
-assertThat(new DefaultCodec(next.loader(), Set.of("shop", "com.google")).decode(next.write())).as("the old names are not written again").isEqualTo(next.get("value"));
+        assertThat(new DefaultCodec(next.loader(), Set.of("shop", "com.google")).decode(next.write()))
+                .as("the old names are not written again")
+                .isEqualTo(next.get("value"));
     }
 
     @Test
