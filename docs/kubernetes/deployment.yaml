@@ -54,6 +54,8 @@ spec:
               value: jdbc
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
               value: database
+            - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
+              value: v0.3
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
               value: ticker-wall
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE # the address of the pod, which need not be a private one

@@ -63,6 +63,8 @@ spec:
             # Without MaxRAMPercentage, the heap gets only a quarter of the memory limit.
             - name: JAVA_TOOL_OPTIONS # ends the process when it is out of memory, so that Kubernetes starts it again
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
+            - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
+              value: v0.3
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
               value: rooms
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_KUBERNETES_SERVICEDNS

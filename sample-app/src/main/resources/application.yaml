@@ -29,6 +29,7 @@ management:
         include: health, supervisor
 
 distributed-supervisor:
+  defaults: v0.3
   name: ticker-wall
   console:
     enabled: true

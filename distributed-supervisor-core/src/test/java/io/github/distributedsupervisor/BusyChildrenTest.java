@@ -40,6 +40,7 @@ class BusyChildrenTest {
         private int count;
 
         @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // the supervisor waits for a future
         public Object onCall(Object message) {
             if (message.equals("endless")) {
                 return new CompletableFuture<>();

@@ -24,7 +24,8 @@ final class WaitsAndQueues {
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
             "Messenger", // an answer: the timeout of the call
             // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,
-            // drain-timeout (twice on a node that decides nothing), 5 s for the store; another drain: as long as that
+            // drain-timeout (twice on a node that decides nothing), 5 s for the store, 2 s for unsent casts;
+            // another drain: as long as that
             "NodeRuntime",
             "Registry", // clearing the map of a standby, on a thread for the store: Hazelcast's call timeout
             "SplitMerge", // children to stop before a merge: 5 s
@@ -59,7 +60,8 @@ final class WaitsAndQueues {
             "StuckChildren", // one entry for each child that had work, and for each start
             // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;
             // operators: 256 of 7 KB, a read of the history 1.5 MB; placement: one for each waiting thread;
-            // threads: child-threads, 64 for the store, one for each processor for callbacks, one for reads
+            // threads: child-threads, 16 for stops, one for each job,
+            // 64 for the store, one for each processor for callbacks, one for reads
             "ThreadPools",
             "VirtualThreads"); // one thread for each child with messages
 

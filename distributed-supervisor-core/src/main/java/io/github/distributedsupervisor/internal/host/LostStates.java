@@ -39,11 +39,11 @@ final class LostStates {
             return;
         }
         StoredSpec spec = child.record().spec();
-        boolean follows = drain != null && !spec.hasOwnShutdown();
+
         String remedy = "Raise " + OWN_LIMIT;
-        if (!limits.equals(spec.shutdown()) || (follows && drain.forMethods())) {
+        if (!limits.equals(spec.shutdown()) || (drain != null && drain.forMethods() && !spec.hasOwnShutdown())) {
             remedy = "Raise " + DRAIN_LIMIT;
-        } else if (follows) {
+        } else if (drain != null && !spec.hasOwnShutdown()) {
             remedy += ", or set distributed-supervisor.defaults=v0.3, with which a method may use " + DRAIN_LIMIT;
         }
         report(child, "it was still busy after " + limits.timeout().toMillis() + " ms, and was interrupted. " + remedy);

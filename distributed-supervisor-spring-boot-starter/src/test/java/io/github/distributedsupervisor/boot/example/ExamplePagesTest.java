@@ -14,6 +14,7 @@ class ExamplePagesTest {
     @ParameterizedTest
     @CsvSource({
         "children.md, DeviceChild, @SupervisedChild",
+        "children.md, Transfers, @Service",
         "guarantees.md, FencedStore, /** A table",
         "once-per-cluster.md, InvoiceJobs, @Component",
         "schedules.md, SubscriptionChild, @SupervisedChild"
