@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import org.apache.fory.exception.ForyException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads format 7. Its bytes begin with {@link #MARK} and the number of the format. Any thread. */
@@ -59,24 +61,25 @@ final class GraphCodec implements Copies {
 
     /** Encodes a value. If it would arrive changed, the rules decide whether that is reported or refused. */
     byte[] encode(Object value, Purpose purpose, ValueRules rules) {
-        Worker worker = take();
         try {
-            Written first = worker.write(value, Set.of(), purpose, rules);
-            Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
-            Difference difference = written.difference();
-            if (difference != null) {
-                Change change = difference.asChange(value.getClass());
-                if (rules.strict() && isAtRest(first, worker, value, purpose, rules)) {
-                    throw new Unfit(change.why());
-                }
-                rules.report(change);
-            }
-            return written.bytes();
+            return withWorker(worker -> encode(worker, value, purpose, rules));
         } catch (Throwable e) {
             throw Failures.of("cannot encode " + value.getClass().getTypeName(), e);
-        } finally {
-            giveBack(worker);
         }
+    }
+
+    private static byte[] encode(Worker worker, Object value, Purpose purpose, ValueRules rules) {
+        Written first = worker.write(value, Set.of(), purpose, rules);
+        Written written = first.difference() == null ? first : mended(first, worker, value, purpose, rules);
+        Difference difference = written.difference();
+        if (difference != null) {
+            Change change = difference.asChange(value.getClass());
+            if (rules.strict() && isAtRest(first, worker, value, purpose, rules)) {
+                throw new Unfit(change.why());
+            }
+            rules.report(change);
+        }
+        return written.bytes();
     }
 
     /** Writes classes whose {@code writeReplace} loses something by their fields instead, which every reader understands. */
@@ -113,14 +116,28 @@ final class GraphCodec implements Copies {
     }
 
     Decoded decode(byte[] bytes, Changes changes) {
-        Worker worker = take();
         try {
             if (bytes[1] != FORMAT) {
                 throw new Unfit("this node cannot read values of format " + bytes[1] + "; upgrade it");
             }
-            return worker.read(bytes, changes);
+            return withWorker(worker -> worker.read(bytes, changes));
         } catch (Throwable e) {
             throw Failures.of("cannot decode a message", e);
+        }
+    }
+
+    /** Damaged bytes can leave a wrong type in Fory's caches. So a worker that fails over types is replaced, and a new one tries. */
+    private <T> T withWorker(Function<Worker, T> work) {
+        Worker worker = take();
+        try {
+            return work.apply(worker);
+        } catch (RuntimeException e) {
+            ForyException cause = Failures.causeOf(e, ForyException.class);
+            if (cause == null || cause.getClass() != ForyException.class) {
+                throw e;
+            }
+            worker = new Worker(loader, allowed, ways, classes);
+            return work.apply(worker);
         } finally {
             giveBack(worker);
         }
