@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
  * Compares the call rates of this version with those of another, whose core jar is the argument. Each version has a process
- * with two nodes, and they take turns. A <i>checked</i> value has a constructor with code, and so is compared with its copy.
+ * with two nodes, and they take turns. A <i>checked</i> value validates its components. A <i>listed</i> one copies a list,
+ * and so is read back and compared.
  */
 public final class ValuesBenchmark {
 
@@ -37,6 +39,12 @@ public final class ValuesBenchmark {
     private record Checked(long number, String text) {
         Checked {
             Objects.requireNonNull(text);
+        }
+    }
+
+    private record Listed(long number, List<String> texts) {
+        Listed {
+            texts = List.copyOf(texts);
         }
     }
 
@@ -74,7 +82,14 @@ public final class ValuesBenchmark {
     }
 
     private static final List<String> CASES = List.of(
-            "local-plain", "local-checked", "remote-plain", "remote-checked", "durable-plain", "durable-checked");
+            "local-plain",
+            "local-checked",
+            "remote-plain",
+            "remote-checked",
+            "remote-listed",
+            "durable-plain",
+            "durable-checked",
+            "durable-listed");
 
     private ValuesBenchmark() {}
 
@@ -173,14 +188,17 @@ public final class ValuesBenchmark {
         List<String> children =
                 IntStream.range(0, CHILDREN).mapToObj(i -> name + i).toList();
         String text = "x".repeat(100);
-        boolean plain = name.endsWith("plain");
+        LongFunction<Object> message = switch (name.substring(name.indexOf('-') + 1)) {
+            case "plain" -> number -> new Plain(number, text);
+            case "checked" -> number -> new Checked(number, text);
+            default -> number -> new Listed(number, List.of(text));
+        };
         CompletableFuture<?>[] open = new CompletableFuture<?>[IN_FLIGHT];
         long calls = 0;
         long began = System.nanoTime();
         while (System.nanoTime() - began < ROUND_NANOS) {
             for (int i = 0; i < IN_FLIGHT; i++, calls++) {
-                open[i] = caller.callAsync(
-                        children.get(i % CHILDREN), plain ? new Plain(calls, text) : new Checked(calls, text));
+                open[i] = caller.callAsync(children.get(i % CHILDREN), message.apply(calls));
             }
             CompletableFuture.allOf(open).join();
         }

@@ -126,7 +126,7 @@ final class GraphCodec implements Copies {
         }
     }
 
-    /** Damaged bytes can leave a wrong type in Fory's caches. So a worker that fails over types is replaced, and a new one tries. */
+    /** Damaged bytes can leave a wrong type in Fory's caches. So after such a failure a new worker tries, and stays if it succeeds. */
     private <T> T withWorker(Function<Worker, T> work) {
         Worker worker = take();
         try {
@@ -136,8 +136,10 @@ final class GraphCodec implements Copies {
             if (cause == null || cause.getClass() != ForyException.class) {
                 throw e;
             }
-            worker = new Worker(loader, allowed, ways, classes);
-            return work.apply(worker);
+            Worker fresh = new Worker(loader, allowed, ways, classes);
+            T result = work.apply(fresh);
+            worker = fresh;
+            return result;
         } finally {
             giveBack(worker);
         }

@@ -94,7 +94,7 @@ final class GraphWriter implements RefWriter {
         }
         int id = ids.add(value);
         Way way = ways.of(value.getClass());
-        mayChange |= way.mayChange();
+        mayChange = mayChange || (way.mayChange() && !isProvenEqual(value, way));
         if (way.tag() == Ways.BY_FORY || (value instanceof Class<?> type && type.isPrimitive())) {
             buffer.writeByte(Fory.REF_VALUE_FLAG);
             return false;
@@ -103,6 +103,22 @@ final class GraphWriter implements RefWriter {
         writeTagged(buffer, value, way);
         nesting.leave();
         return true;
+    }
+
+    /** The constructor of a record of simple values can be tried on the original's, which is much cheaper than a read-back. */
+    private static boolean isProvenEqual(Object value, Way way) {
+        Layout layout = way.layout();
+        if (layout == null || !layout.isRecord || way.renamed()) {
+            return false;
+        }
+        for (Member member : layout.members) {
+            Object content =
+                    member.slot().primitive() != null ? null : member.access().get(value);
+            if (content != null && !Types.isSimple(content)) {
+                return false;
+            }
+        }
+        return ObjectBuilder.rebuildsEqual(layout, value);
     }
 
     static boolean hasNoIdentity(Object value) {

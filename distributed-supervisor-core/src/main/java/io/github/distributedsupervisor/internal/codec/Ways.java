@@ -20,8 +20,9 @@ final class Ways {
      *
      * @param tag a {@link Tag}; {@link #BY_FORY} for none
      * @param mayChange whether only a comparison shows that an object arrives equal
+     * @param renamed whether a reader takes the class for another one
      */
-    record Way(byte tag, @Nullable Layout layout, @Nullable JdkForm form, boolean mayChange) {}
+    record Way(byte tag, @Nullable Layout layout, @Nullable JdkForm form, boolean mayChange, boolean renamed) {}
 
     static final byte BY_FORY = 0;
 
@@ -61,10 +62,10 @@ final class Ways {
     private Way decide(Class<?> type) {
         JdkForm form = JdkForms.of(type);
         if (form != null) {
-            return new Way(Tag.JDK, null, form, false);
+            return new Way(Tag.JDK, null, form, false, false);
         }
         if (type == Class.class) {
-            return new Way(Tag.CLASS, null, null, false);
+            return new Way(Tag.CLASS, null, null, false, false);
         }
         if (type.isHidden() && !Serializable.class.isAssignableFrom(type)) {
             throw new Unfit(Refusals.ofClass(type.getName()));
@@ -79,13 +80,13 @@ final class Ways {
         if (Enum.class.isAssignableFrom(type)) {
             Class<?> declaring = type.isEnum() ? type : type.getSuperclass();
             requireAllowed(declaring);
-            return new Way(Tag.CONSTANT, Layout.of(declaring), null, isRenamed(declaring));
+            return new Way(Tag.CONSTANT, Layout.of(declaring), null, isRenamed(declaring), isRenamed(declaring));
         }
         if (!Throwable.class.isAssignableFrom(type) || !Layout.isOfJdk(type)) { // Fory knows a few of these
             requireAllowed(type);
         }
         if (Layout.isOfJdk(type) || type.isHidden()) {
-            return new Way(BY_FORY, null, null, false);
+            return new Way(BY_FORY, null, null, false, false);
         }
         if (type.isAnonymousClass()) {
             LOG.warn(
@@ -100,7 +101,8 @@ final class Ways {
                 layout.serializesItself ? Tag.SELF_WRITTEN : Tag.OBJECT,
                 layout,
                 null,
-                layout.readingRunsCode || mayLoseOrder || isRenamed(type));
+                layout.readingRunsCode || mayLoseOrder || isRenamed(type),
+                isRenamed(type));
     }
 
     private boolean isRenamed(Class<?> type) {

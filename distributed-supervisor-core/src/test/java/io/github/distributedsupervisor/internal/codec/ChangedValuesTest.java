@@ -286,7 +286,7 @@ class ChangedValuesTest {
     }
 
     /** Its constructor stands for another thread that counts between the writing and the comparison. */
-    record Busy() {
+    record Busy(List<String> names) {
         static final AtomicLong COUNTER = new AtomicLong();
 
         Busy {
@@ -296,7 +296,7 @@ class ChangedValuesTest {
 
     @Test
     void valueThatChangesWhileItIsWrittenIsOnlyReported() {
-        assertThat(strict.encode(List.of(Busy.COUNTER, new Busy()))).isNotEmpty();
+        assertThat(strict.encode(List.of(Busy.COUNTER, new Busy(List.of())))).isNotEmpty();
         assertThat(reported).singleElement().asString().contains("other thread");
     }
 
