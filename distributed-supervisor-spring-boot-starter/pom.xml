@@ -121,6 +121,16 @@
       <artifactId>spring-rabbit</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-amqp</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Optional: the store, where the application has a DataSource. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -352,6 +362,7 @@
                 <!-- Configures the reactive web server of a test. -->
                 <dep>org.springframework.boot:spring-boot-webflux</dep>
                 <!-- Found by Spring at run time. -->
+                <dep>jakarta.jms:jakarta.jms-api</dep>
                 <dep>org.hibernate.validator:hibernate-validator</dep>
                 <dep>org.apache.tomcat.embed:tomcat-embed-el</dep>
                 <!-- Drivers, named by their URLs. -->

@@ -38,6 +38,7 @@ class ArchitectureTest {
             "AsyncJobInterceptor", // the work of a job, until the node ends
             "BrokerListener", // the messages that a listener is handling, until the node ends
             "ChildStoreSchema", // the time limits of the data source, five attempts
+            "ClusterTls", // one repeated check of the certificates
             "DeclaredChildren", // one entry for each child that is not started yet
             "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase
             "Handover", // the work of a job or the stop of a bean, until the node ends
@@ -92,7 +93,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(8);
+                .hasSize(9);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

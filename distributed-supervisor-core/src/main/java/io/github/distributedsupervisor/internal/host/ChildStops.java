@@ -195,7 +195,11 @@ public final class ChildStops {
         HostedChild child = host.find(name);
         if (child == null || (incarnation != 0 && child.record().incarnation() != incarnation)) {
             replyTo.accept(NodeReply.NONE);
-        } else if (target == null && keepsChildrenWithoutTarget) {
+        } else if (target == null
+                && keepsChildrenWithoutTarget
+                && !child.process().isUrgent()) {
+            // a job does not stay: no request needs it, and its successor may wait for its end
+
             replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             if (child.leaving()) {

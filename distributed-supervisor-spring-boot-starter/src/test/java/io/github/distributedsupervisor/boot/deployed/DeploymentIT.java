@@ -28,6 +28,7 @@ class DeploymentIT {
 
     private static final String NEW_DEFAULTS = "distributed-supervisor.defaults=v0.3";
     private static final String DIFFERENCES = "/actuator/supervisor/declarations/differences";
+    private static final String HASTY = "distributed-supervisor.children[1].";
 
     /** Spring would wait for the stream for longer than any test does. */
     private static final String PATIENT = "spring.lifecycle.timeout-per-shutdown-phase=10m";
@@ -110,22 +111,33 @@ class DeploymentIT {
 
     @Test
     void slowMethodUsesTheDrainTimeout() throws Exception {
-        ChatProcess first = start(Map.of("talk", "one"), NEW_DEFAULTS, "distributed-supervisor.drain-timeout=90s");
+        ChatProcess first = start(
+                Map.of("talk", "one"),
+                NEW_DEFAULTS,
+                "distributed-supervisor.drain-timeout=90s",
+                HASTY + "name=hasty",
+                HASTY + "type=room",
+                HASTY + "args=one",
+                HASTY + "shutdown-timeout=5s");
         ChatProcess second = start(Map.of("talk", "one"), NEW_DEFAULTS);
         first.fetch("talk");
+        first.fetch("hasty");
         first.get("/call/talk/add");
         CompletableFuture<String> slow = second.getLater("/call/talk/wait-25");
-        await().until(() -> !first.facts("WAITS").isEmpty());
+        CompletableFuture<String> hasty = second.getLater("/call/hasty/wait-25");
+        await().until(() -> first.facts("WAITS").size() == 2);
 
         first.stop();
 
         assertThat(second.get("/call/talk/get")).isEqualTo("one 2");
         assertThat(slow.join()).isEqualTo("one 2");
+        assertThat(hasty.join()).contains("500");
+        assertThat(first.output()).contains("child 'hasty' loses", "shutdown-timeout");
     }
 
     @Test
     void secondVersionAppliesInARollingUpdateAndAThirdAfterAFullStop() throws Exception {
-        ChatProcess first = start(Map.of("news", "one", "mails", "one"), NEW_DEFAULTS);
+        ChatProcess first = start(Map.of("news", "one", "mails", "one"), NEW_DEFAULTS, PATIENT);
         for (String room : List.of("news", "mails", "room:1")) {
             awaitAnswer(first, "/call/" + room + "/add", " 1");
         }
@@ -134,7 +146,8 @@ class DeploymentIT {
         await().until(() -> runs("jobs.tick").size() > runs + 4);
         assertThat(second.get("/call/news/get")).isEqualTo("one 1");
 
-        first.stop();
+        first.openStream("news");
+        first.terminate();
 
         awaitAnswer(second, "/call/news/get", "two 1");
         awaitAnswer(second, "/actuator/supervisor/mails", "WAITING");
@@ -142,6 +155,7 @@ class DeploymentIT {
         awaitAnswer(second, DIFFERENCES, "fixed name");
         await().until(() -> !runs("jobs.renamed").isEmpty());
         assertThat(runs("jobs.renamed").get(0)).isGreaterThan(Collections.max(runs("jobs.tick")));
+        first.kill();
         second.stop();
 
         ChatProcess third = start(Map.of("mails", "three"), NEW_DEFAULTS);
