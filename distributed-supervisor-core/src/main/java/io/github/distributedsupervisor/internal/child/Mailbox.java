@@ -106,7 +106,10 @@ public final class Mailbox {
     }
 
     synchronized @Nullable Delivery poll() {
-        Delivery next = door == Door.PAUSED ? null : queue.poll();
+        if (door == Door.PAUSED) {
+            return null;
+        }
+        Delivery next = queue.poll();
         if (next != null) {
             release(next);
         }
