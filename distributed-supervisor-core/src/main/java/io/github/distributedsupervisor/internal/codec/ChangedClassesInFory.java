@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +75,7 @@ final class ChangedClassesInFory {
             if (containsKey(name) || !classes.renames.isFormer(name)) {
                 return super.get(name);
             }
-            Class<?> today = classes.load(name, resolver);
-            if (today.isArray() || today.isEnum() || !Modifier.isAbstract(today.getModifiers())) {
-                resolver.getTypeInfo(today); // or Fory would write the class with the name under which it first met it
-            }
-            return today;
+            return classes.load(name, resolver);
         }
     }
 

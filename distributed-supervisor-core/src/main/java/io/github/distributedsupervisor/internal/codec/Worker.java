@@ -8,7 +8,7 @@ import org.apache.fory.Fory;
 import org.apache.fory.memory.MemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A writer and a reader of format 7, with their instance of Fory. Used by one thread at a time. */
+/** A writer and a reader of format 7, each with its own Fory. Used by one thread at a time. */
 final class Worker {
 
     private static final int KEPT_BUFFER = 16 * 1024;
@@ -23,6 +23,13 @@ final class Worker {
     private MemoryBuffer buffer = MemoryBuffer.newHeapBuffer(256);
 
     Worker(ClassLoader loader, AllowedTypes allowed, Ways ways, Classes classes) {
+        this.allowed = allowed;
+        // a Fory that has read a class writes it with its superclasses, which the next reader may not allow
+        this.writer = new GraphWriter(newFory(loader, allowed, classes), ways);
+        this.reader = new GraphReader(newFory(loader, allowed, classes), classes);
+    }
+
+    private static Fory newFory(ClassLoader loader, AllowedTypes allowed, Classes classes) {
         Fory fory = BoundedStreams.addTo(ForyMessageCodec.builder(loader, allowed))
                 .withRefTracking(true)
                 .serializeEnumByName(true)
@@ -31,10 +38,7 @@ final class Worker {
         ForyMessageCodec.refuseOthers(fory, allowed);
         ByForm.registerWith(fory);
         ChangedClassesInFory.registerWith(fory, classes);
-        this.allowed = allowed;
-
-        this.writer = new GraphWriter(fory, ways);
-        this.reader = new GraphReader(fory, classes);
+        return fory;
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -321,6 +322,20 @@ class ChangedValuesTest {
         for (Object value : List.of(steps, options, tags, new Options())) {
             assertThat(afterThreeTrips(value)).isEqualTo(value).hasSameClassAs(value);
         }
+    }
+
+    static final class Defaults extends Properties {}
+
+    @Test
+    void nodeThatHasReadAValueWritesItLikeAnyOther() {
+        Defaults defaults = new Defaults();
+        defaults.setProperty("mode", "usual");
+        byte[] first = strict.encode(defaults);
+
+        byte[] second = lenient.encode(lenient.decode(first));
+
+        assertThat(codec(true).decode(second)).isEqualTo(defaults);
+        assertThat(second).isEqualTo(first);
     }
 
     @Test
