@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.List;
@@ -213,6 +214,22 @@ class BusyChildrenTest {
         assertThat(cluster.first().<Integer>call("room", "add", Duration.ofSeconds(20)))
                 .isGreaterThan(4);
         assertThat(endless).isNotDone();
+    }
+
+    @Test
+    @Tag("slow")
+    void pollThatOutlastsTheLimitFailsWhileTheStateMoves() {
+        start(2, builder -> builder);
+        cluster.first().startChild(room("room").shutdown(Shutdown.timeout(Duration.ofSeconds(2))), last().self());
+        CompletableFuture<Object> poll = cluster.first().callAsync("room", "poll", LONG);
+        add("room");
+
+        assertThat(drainLast(LONG).join()).isTrue();
+
+        assertThatThrownBy(poll::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+        // a late answer must not throw on the thread of the child, which await would report
+        await().during(Duration.ofMillis(500)).until(() -> remote.complete(0) || lost.isEmpty());
+        assertThat(add("room")).isEqualTo(2);
     }
 
     @Test

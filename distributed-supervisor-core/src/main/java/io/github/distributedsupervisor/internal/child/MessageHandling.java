@@ -244,7 +244,7 @@ final class MessageHandling {
     }
 
     private void answerAwaited(Delivery delivery, @Nullable Object value, @Nullable Throwable failure) {
-        if (!awaited.remove(delivery)) {
+        if (awaited.isEmpty() || !awaited.remove(delivery)) {
             return; // the child has stopped, and the caller was told
         }
         instance.process().mailbox().release(delivery);
