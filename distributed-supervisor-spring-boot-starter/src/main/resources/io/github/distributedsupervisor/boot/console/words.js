@@ -5,7 +5,7 @@ export const STATUSES = {
   RESTARTING: ['Restarting', 'busy', 'warn', 'It crashed and starts again, perhaps after a delay. Messages wait.'],
   MOVING: ['Moving', 'busy', 'warn', 'It goes to another node with its state. Messages wait.'],
   FAILING_OVER: ['Failing over', 'busy', 'warn', 'Its node died. Another one is about to start it. Messages wait.'],
-  WAITING: ['Waiting', 'waits', 'warn', 'No node that is here can run it. Messages wait.'],
+  WAITING: ['Waiting', 'waits', 'warn', 'No node that is here can run it, or it is no longer declared.'],
   STOPPING: ['Stopping', 'ends', 'quiet', 'It is being terminated.'],
   PASSIVE: ['Asleep', 'sleeps', 'quiet', 'Its state is kept. The next message wakes it.'],
   QUARANTINED: ['Quarantined', 'ill', 'bad', 'It failed too often and stays stopped until you release it. Messages are refused.'],
