@@ -154,7 +154,7 @@ final class NodeRuntime {
 
     /** Whether this node runs the child, and no other node can have taken it over. */
     boolean runs(String child) {
-        return context.guard().holds() && host.hosts(child);
+        return context.leases().holds() && host.hosts(child);
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
@@ -174,15 +174,15 @@ final class NodeRuntime {
             await(
                     node.join(takesChildren),
                     JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
-            if (!context.guard().isAdmitted()) {
+            if (!context.leases().isAdmitted()) {
                 return; // a standby restores nothing, and has said why
             }
-            if (!context.guard().holds()) {
+            if (!context.leases().holds()) {
                 LOG.info(
                         "this node runs no children yet: {}",
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
-            await(node.storeRestore.first(), RESTORE_MILLIS);
+            await(node.restored.first(), RESTORE_MILLIS);
         }
     }
 
@@ -205,11 +205,11 @@ final class NodeRuntime {
     }
 
     private void saveAndLookAgain() {
-        if (closed.get() || !context.guard().memberRuns()) {
+        if (closed.get() || !context.leases().memberRuns()) {
             return;
         }
         context.threads().control().after(SAVE_MILLIS, this::saveAndLookAgain);
-        if (context.guard().holds()) {
+        if (context.leases().holds()) {
             host.stops.saveStates();
         }
         if (!drained) {
@@ -218,7 +218,7 @@ final class NodeRuntime {
     }
 
     private synchronized void leaveEarly() {
-        if (drained || closed.get() || !context.guard().memberRuns() || directory.state() != NodeState.READY) {
+        if (drained || closed.get() || !context.leases().memberRuns() || directory.state() != NodeState.READY) {
             return;
         }
         Set<String> others = directory.view().readyNodes();
@@ -329,7 +329,7 @@ final class NodeRuntime {
 
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
     int acceptLostNodes() {
-        int lost = context.guard().acceptLosses();
+        int lost = context.status().acceptLosses();
         LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
         directory.exchange();
         return lost;
@@ -351,11 +351,11 @@ final class NodeRuntime {
 
     /** Describes this node for operators. */
     NodeReport report() {
-        return node.queries.report(drained, context.registry().storeReport());
+        return node.queries.report(drained, context.records().storeReport());
     }
 
     Optional<NodeRole> role() {
-        return context.guard().role();
+        return context.status().role();
     }
 
     LeaseKeeper keeper() {
@@ -422,8 +422,8 @@ final class NodeRuntime {
     }
 
     private void saveRest() {
-        awaitWhile(() -> context.registry().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
-        long unsaved = context.registry().storeReport().unsaved();
+        awaitWhile(() -> context.records().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
+        long unsaved = context.records().storeReport().unsaved();
         if (unsaved > 0) {
             LOG.error(
                     "the store does not have the last changes of {} children; they are lost if all nodes end before one of them"
@@ -442,7 +442,7 @@ final class NodeRuntime {
      * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
      */
     boolean hasNothingToHandOff() {
-        return host.count() == 0 || !context.guard().memberRuns();
+        return host.count() == 0 || !context.leases().memberRuns();
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
@@ -454,7 +454,7 @@ final class NodeRuntime {
         host.stops.reportBusyChildren();
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(
-                () -> castsAreUnsent.getAsBoolean() && context.guard().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
+                () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
         await(node.keeper.policy.retire(true), settings.lease().toMillis());
         closed.set(true);
         HazelcastEvents listening = hazelcastEvents;
