@@ -177,13 +177,13 @@ public final class DeclarationWatch {
             all.add(0, mine.declarations());
         }
         // without a lease, this node may not see all others
-        return new DeclarationRules(all, poll.complete() && context.guard().holds(), sameArguments);
+        return new DeclarationRules(all, poll.complete() && context.leases().holds(), sameArguments);
     }
 
     public void sweep() {
         Own mine = own;
         if (mine != null
-                && context.guard().holds()
+                && context.leases().holds()
                 && !(watched.isEmpty() && mine.declarations().children().isEmpty())) {
             thread.execute(this::lookAgain);
         }
@@ -233,7 +233,7 @@ public final class DeclarationWatch {
     }
 
     private CompletableFuture<@Nullable ChildRecord> read(String name) {
-        return context.threads().timer().limit(context.registry().read(name), READ_MILLIS);
+        return context.threads().timer().limit(context.records().read(name), READ_MILLIS);
     }
 
     private void examined(String name, boolean settled, @Nullable Throwable failure) {
