@@ -105,6 +105,32 @@
       <artifactId>context-propagation</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: listeners of message brokers, on children and with @OncePerCluster. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-amqp</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Optional: the store, where the application has a DataSource. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -341,6 +367,7 @@
                 <!-- Configures the reactive web server of a test. -->
                 <dep>org.springframework.boot:spring-boot-webflux</dep>
                 <!-- Found by Spring at run time. -->
+                <dep>jakarta.jms:jakarta.jms-api</dep>
                 <dep>org.hibernate.validator:hibernate-validator</dep>
                 <dep>org.apache.tomcat.embed:tomcat-embed-el</dep>
                 <!-- Drivers, named by their URLs. -->

@@ -57,8 +57,9 @@ public interface SupervisorListener {
     default void childQuarantined(ChildId id, String type, List<ChildFailure> failures) {}
 
     /**
-     * The state of a child could not be captured or is too large when the child left this node or went to sleep. The
-     * next instance continues from the last checkpoint, or without state if there is none.
+     * The state of a child could not be captured or is too large when the child left this node or went to sleep, or
+     * the child did not stop in time. The next instance continues from the last checkpoint, or without state if there
+     * is none.
      *
      * @param id the instance
      * @param type its type
@@ -75,6 +76,14 @@ public interface SupervisorListener {
      * @param why what went wrong, and whether the child started
      */
     default void childStateUnreadable(ChildId id, String type, String why) {}
+
+    /**
+     * A state or message changed or lost a field when this node read it.
+     *
+     * @param valueClass the name of the class whose value changed
+     * @param why what changed, and what to do about it
+     */
+    default void valueChanged(String valueClass, String why) {}
 
     /**
      * A child of this node did not react to its interruption within the time that its {@link Shutdown} allows. It

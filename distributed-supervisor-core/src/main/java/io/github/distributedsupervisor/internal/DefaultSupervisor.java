@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -24,6 +25,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
@@ -77,6 +79,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
             Transport transport,
             Messenger messenger,
             Channels channels,
+            TimeoutCauses causes,
             EventDispatcher events,
             PartitionReplicas replicas,
             @Nullable FlightRecorder recorder,
@@ -86,8 +89,8 @@ final class DefaultSupervisor implements DistributedSupervisor {
         this.name = name;
         this.parts = parts;
         this.settings = settings;
-        this.coordinators =
-                new CoordinatorClient(parts.directory(), parts.transport(), parts.threads(), parts.node()::control);
+        this.coordinators = new CoordinatorClient(
+                parts.directory(), parts.transport(), parts.threads(), parts.node()::control, parts.causes());
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
@@ -97,6 +100,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
         this.operations = new DefaultOperations(parts, descriptions, coordinators, settings);
+        parts.node().declarations.sendsUpdatesBy(request -> coordinators.ask(request, settings.startTimeout()));
     }
 
     @Override
@@ -163,6 +167,19 @@ final class DefaultSupervisor implements DistributedSupervisor {
      */
     CompletableFuture<NodeReply> wake(String child) {
         return coordinators.ask(new ChildRequest.Wake(child, parts.types().onDemand(child)), settings.startTimeout());
+    }
+
+    @Override
+    public ChildRef update(ChildSpec spec) {
+        String child = spec.name()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("the spec needs the name of the child to update: " + spec));
+        requireNodes();
+        if (!operations.updater.update(parts.types().stored(spec, child))) {
+            throw new ChildNotFoundException(
+                    "there is no child '" + child + "' to update; start it with startChild or getOrStart");
+        }
+        return ref(child);
     }
 
     @Override
@@ -341,6 +358,11 @@ final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     @Override
+    public void beginShutdown() {
+        parts.node().beginShutdown();
+    }
+
+    @Override
     public boolean drain(Duration timeout) {
         return parts.node().drain(Settings.positive("timeout", timeout));
     }
@@ -349,7 +371,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     public void close() {
         boolean first = true;
         try {
-            first = parts.node().close();
+            first = parts.node().close(parts.channels()::hasUnsentCasts);
         } finally {
             if (first) {
                 // the threads end last, after all waiting callers have got an exception
@@ -358,6 +380,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 }
                 coordinators.close();
                 parts.channels().close();
+                parts.messenger().droppedCasts.summarizeNow();
                 parts.host().close();
                 parts.threads().closeWhen(parts.node()::hasNothingToHandOff);
             }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
+import io.github.distributedsupervisor.internal.child.ChildThreads;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Observing;
@@ -19,6 +20,8 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.group.GroupRules;
@@ -29,6 +32,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.records.MapAccess;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
@@ -104,6 +108,9 @@ public final class SupervisorAssembly {
         SizeLimits limits = settings.sizeLimits();
         HazelcastChecks.check(hazelcast);
         // created before the threads, because it can throw an exception
+        if (codec instanceof DefaultCodec own) { // for the arguments of templates, until NodeRuntime adds the listeners
+            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
+        }
         ChildTypes types =
                 new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
         ThreadPools threads =
@@ -192,13 +199,21 @@ public final class SupervisorAssembly {
                 observing,
                 guard::holds,
                 plan.calls());
+        ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
+        ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         ChildHost host = new ChildHost(new ChildHost.Parts(
                 records,
                 transport::control,
                 (record, mailbox) -> {
                     InstanceMaker maker =
                             watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));
-                    return new ChildProcess(record.name(), record.incarnation(), mailbox, services, maker);
+                    return new ChildProcess(
+                            record.name(),
+                            record.incarnation(),
+                            mailbox,
+                            services,
+                            maker,
+                            types.isUrgent(record.spec().type()) ? urgent : shared);
                 },
                 events,
                 threads,
@@ -210,7 +225,8 @@ public final class SupervisorAssembly {
                 records,
                 host,
                 types,
-                guard::isCutOff,
+                // a node that has left needs no lease to ask the coordinators
+                () -> guard.isCutOff() && !Objects.requireNonNull(runtime.get()).hasLeft(),
                 child -> Objects.requireNonNull(supervisor.get()).wake(child));
         Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
         NodeRuntime node = new NodeRuntime(
@@ -221,8 +237,20 @@ public final class SupervisorAssembly {
                 closed);
         watch.attach(node.leaseThread());
         runtime.set(node);
-        Messenger messenger =
-                new Messenger(channels, codec, limits, time, threads.callbacks(), observing, plan.calls());
+        TimeoutCauses causes =
+                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
+        Messenger messenger = new Messenger(
+                channels,
+                codec,
+                limits,
+                time,
+                threads.callbacks(),
+                observing,
+                plan.calls(),
+                causes,
+                settings.behaviour().expireCasts());
+        node.atEachSweep(causes::watchThreads);
+        node.atEachSweep(messenger.droppedCasts::summarize);
         channels.start();
         DefaultSupervisor assembled = new DefaultSupervisor(
                 name,
@@ -235,6 +263,7 @@ public final class SupervisorAssembly {
                         transport,
                         messenger,
                         channels,
+                        causes,
                         events,
                         new PartitionReplicas(hazelcast),
                         recorder,

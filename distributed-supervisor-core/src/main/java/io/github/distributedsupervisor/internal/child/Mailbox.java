@@ -14,13 +14,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Mailbox {
 
+    /** A call with less time left ends the pause of a reentrant child. */
+    private static final long IMPATIENT_MILLIS = 3_000;
+
     private final ArrayDeque<Delivery> queue = new ArrayDeque<>(1);
     private final Map<String, Position> senders = new HashMap<>(2);
     private final int capacity;
     private final SharedSpace.Part space;
-    private Reply.@Nullable Refused sealed;
+    private Door door = Door.OPEN;
+    private Reply.Refused refusal = Reply.Refused.NOT_HERE;
     private volatile @Nullable Delivery takenCall;
     private volatile Runnable consumer = () -> {};
+
+    private enum Door {
+        OPEN,
+        /** A reentrant child is to be handed off, and handles messages until then. */
+        LEAVING,
+        /** Like {@link #LEAVING}, but messages wait in the queue, so that the open answers can end. */
+        PAUSED,
+        SEALED
+    }
 
     /** The session and sequence number that the next message of a sender must have. */
     private static final class Position {
@@ -48,20 +61,23 @@ public final class Mailbox {
 
     /** Accepts a message, or replies with the reason for a refusal. Never blocks for long. */
     public void offer(Delivery delivery) {
-        Reply refusal = accept(delivery);
-        if (refusal == null) {
+        Reply refused = accept(delivery);
+        if (refused == null) {
             consumer.run();
         } else {
-            delivery.reply(refusal);
+            delivery.reply(refused);
         }
     }
 
     /** Adds a message to the queue, or returns the reason for a refusal. */
     private synchronized @Nullable Reply accept(Delivery delivery) {
-        if (sealed != null) {
-            return sealed;
-        }
         Envelope envelope = delivery.envelope();
+        if (door == Door.PAUSED && isImpatient(delivery)) {
+            door = Door.LEAVING;
+        }
+        if (!isOpen()) {
+            return refusal;
+        }
         if (delivery.task() != null) { // tasks have no sender, and their order is that of their arrival
             return add(delivery) ? null : Reply.Refused.FULL;
         }
@@ -90,6 +106,9 @@ public final class Mailbox {
     }
 
     synchronized @Nullable Delivery poll() {
+        if (door == Door.PAUSED) {
+            return null;
+        }
         Delivery next = queue.poll();
         if (next != null) {
             release(next);
@@ -132,7 +151,12 @@ public final class Mailbox {
     }
 
     synchronized boolean isOpen() {
-        return sealed == null;
+        return door != Door.SEALED;
+    }
+
+    /** Whether {@link #poll} would return a message. */
+    synchronized boolean hasNext() {
+        return door != Door.PAUSED && !queue.isEmpty();
     }
 
     /** The number of waiting messages. */
@@ -155,7 +179,8 @@ public final class Mailbox {
         Reply.Refused reply = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
         List<Delivery> refused;
         synchronized (this) {
-            sealed = reply;
+            door = Door.SEALED;
+            refusal = reply;
             refused = List.copyOf(queue);
             refused.forEach(this::release);
             queue.clear();
@@ -163,8 +188,61 @@ public final class Mailbox {
         refused.forEach(delivery -> delivery.reply(reply));
     }
 
+    /**
+     * Like {@link #seal}, but only when the stop of the child begins. A node whose message is refused sends no other one
+     * until its earlier calls are answered, and one of those may be a long poll.
+     */
+    public synchronized void sealAtStop(@Nullable String betterNode) {
+        door = Door.LEAVING;
+        refusal = new Reply.Refused(Reply.Reason.NOT_HERE, betterNode);
+    }
+
+    /** Carries out {@link #sealAtStop}. */
+    void stopBegins() {
+        String betterNode;
+        synchronized (this) {
+            if (door == Door.OPEN || door == Door.SEALED) {
+                return;
+            }
+            betterNode = refusal.betterNode();
+        }
+        seal(betterNode);
+    }
+
+    /** Keeps the messages of a child that is to be handed off in the queue, unless a caller has no time for that. */
+    synchronized void pause() {
+        if (door == Door.LEAVING && queue.stream().noneMatch(Mailbox::isImpatient)) {
+            door = Door.PAUSED;
+        }
+    }
+
+    private static boolean isImpatient(Delivery delivery) {
+        return delivery.envelope().remainingMillis() <= IMPATIENT_MILLIS;
+    }
+
+    void endPause() {
+        synchronized (this) {
+            if (door == Door.PAUSED) {
+                door = Door.LEAVING;
+            }
+        }
+        consumer.run();
+    }
+
+    /** Whether a waiting call keeps the given child waiting. */
+    public synchronized boolean hasCallFrom(String child) {
+        return queue.stream().anyMatch(delivery -> delivery.envelope().callers().contains(child));
+    }
+
     /** Accepts messages again, after a move was cancelled. */
-    public synchronized void unseal() {
-        sealed = null;
+    public void unseal() {
+        boolean paused;
+        synchronized (this) {
+            paused = door == Door.PAUSED;
+            door = Door.OPEN;
+        }
+        if (paused) {
+            consumer.run();
+        }
     }
 }

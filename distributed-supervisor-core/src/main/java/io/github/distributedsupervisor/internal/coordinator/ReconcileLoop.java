@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -58,6 +59,7 @@ public final class ReconcileLoop {
     private final PassReads reads;
     private final AtomicBoolean woken = new AtomicBoolean();
 
+    private final List<Runnable> atEachSweep = new CopyOnWriteArrayList<>();
     private Layout layout = Layout.NONE;
     private boolean sweep;
     private boolean underWay;
@@ -113,6 +115,11 @@ public final class ReconcileLoop {
         this.listener = newListener;
     }
 
+    /** Adds an action that must not block. */
+    public void atEachSweep(Runnable action) {
+        atEachSweep.add(action);
+    }
+
     public void start() {
         thread.repeat(0, sweepMillis, this::sweep);
     }
@@ -159,6 +166,7 @@ public final class ReconcileLoop {
         parts.open().answerIfControlHangs();
         directory.repeatAnnouncement();
         parts.host().lookForStuckChildren();
+        atEachSweep.forEach(Runnable::run);
         if (context.leases().holds()) {
             context.records().checkStore();
             context.threads().control().execute(parts.host()::passivateIdle);

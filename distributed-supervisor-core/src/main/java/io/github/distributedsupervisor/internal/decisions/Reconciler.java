@@ -75,6 +75,9 @@ public final class Reconciler {
                 || input.moving().contains(record.name())) {
             return PACED_SWEEPS * input.limits().sweepMillis();
         }
+        if (action == null && record.spec().notes().suspended() && record.phase() != Phase.STOPPING) {
+            return null;
+        }
         boolean lost = record.host() != null && !input.view().alive(record.host());
         if (lost && record.underSuspicion() && placer.choose(record.spec(), null) != null) {
             return SUSPECT_MILLIS;
@@ -266,6 +269,7 @@ public final class Reconciler {
         return input.view().stableMillis() >= limits.stableAfterMillis()
                 && moves < limits.maxConcurrentMoves()
                 && hasStayed(input, record)
+                && !UnreadableStates.keepsItsNode(record, input.view(), input.now())
                 && !input.view().anyLeaves();
     }
 

@@ -41,6 +41,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public class ChildHost implements Host, ProcessOwner {
     private final SharedSpace mailboxSpace;
     public final Fencing fencing;
     public final ChildStops stops;
+    public final SpecUpdates updates;
     final DueRuns dueRuns;
     private final ColdStart coldStart = new ColdStart();
     private final RecordChanges records;
@@ -132,6 +134,7 @@ public class ChildHost implements Host, ProcessOwner {
         this.restarts = new CrashRestarts(this, threads, time, parts.limits());
         this.fencing = new Fencing(this, threads);
         this.stops = new ChildStops(this, parts);
+        this.updates = new SpecUpdates(this, threads, time);
         this.dueRuns =
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
@@ -245,6 +248,11 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     @Override
+    public void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo) {
+        updates.update(child, wanted, target, replyTo);
+    }
+
+    @Override
     public void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff) {
         stops.queue.add(name, replyTo, handOff);
     }
@@ -252,6 +260,11 @@ public class ChildHost implements Host, ProcessOwner {
     @Override
     public void passivateIdle() {
         stops.passivateIdle();
+    }
+
+    /** Sets the function that names another node for a child whose state cannot be read here, or null for none. */
+    public void leavesUnreadableStatesTo(Function<ChildRecord, @Nullable String> nextNode) {
+        restarts.nextNode = nextNode;
     }
 
     /** From now on no child starts here, not even one that was assigned to this node before. */
@@ -296,10 +309,7 @@ public class ChildHost implements Host, ProcessOwner {
         }
         child.addStartWaiter(replyTo);
         catalog.hosts(record);
-        if (record.spec().passivateMillis() > 0) {
-            maySleep.put(child.name, child);
-        }
-        child.process().start(record.state(), record.spec().shutdown(), this);
+        updates.start(child);
     }
 
     private boolean enters(HostedChild child) {

@@ -6,9 +6,11 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
+import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -16,6 +18,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Stops children that leave this node: for good, for a hand-off to another node, or to sleep. Control thread only. */
 public final class ChildStops {
 
+    /** A child that is busy for longer does not hold up the hand-offs of others. */
+    private static final long BUSY_MILLIS = 100;
+
     public final HandOffQueue queue;
 
     private final RecordChanges records;
@@ -36,6 +42,9 @@ public final class ChildStops {
     private final Time time;
     private final Duration handoffTimeout;
     private final Shutdown afterRun;
+    private final LostStates lostStates;
+    private volatile @Nullable DrainTime drain;
+    private volatile boolean keepsChildrenWithoutTarget;
 
     ChildStops(ChildHost host, ChildHost.Parts parts) {
         this.host = host;
@@ -45,7 +54,41 @@ public final class ChildStops {
         this.time = parts.time();
         this.handoffTimeout = parts.limits().handoffTimeout();
         this.afterRun = Shutdown.timeout(parts.limits().drainTimeout());
-        this.queue = new HandOffQueue(threads);
+        this.queue = new HandOffQueue(threads, name -> {
+            HostedChild child = host.find(name);
+            return child != null && child.process().isUrgent();
+        });
+        this.lostStates = new LostStates(host.events);
+    }
+
+    /** Sets the time of the current drain; null when there is none. Any thread. */
+    public void drainsWithin(@Nullable DrainTime newDrain) {
+        drain = newDrain;
+    }
+
+    /** Sets whether children that no other node can take keep running, although this node is drained. Any thread. */
+    public void keepChildrenWithoutTarget(boolean keep) {
+        keepsChildrenWithoutTarget = keep;
+    }
+
+    /** Saves the changed states of the running children, in case the process is killed before they stop. */
+    public void saveStates() {
+        host.eachChild(child -> {
+            RunningChild process = child.process();
+            if (child.is(HostedChild.Stage.RUNNING)) {
+                process.captureIfChanged(state -> host.onControl(process, current -> {
+                    if (current.is(HostedChild.Stage.RUNNING)
+                            && !Arrays.equals(state, current.record().state())) {
+                        host.change(current, record -> record.checkpointed(state), () -> {});
+                    }
+                }));
+            }
+        });
+    }
+
+    /** Reports the children that have not stopped, because the supervisor closes. Any thread. */
+    public void reportBusyChildren() {
+        host.all().stream().filter(child -> child.process().delaysStop()).forEach(lostStates::stillBusy);
     }
 
     /**
@@ -152,6 +195,12 @@ public final class ChildStops {
         HostedChild child = host.find(name);
         if (child == null || (incarnation != 0 && child.record().incarnation() != incarnation)) {
             replyTo.accept(NodeReply.NONE);
+        } else if (target == null
+                && keepsChildrenWithoutTarget
+                && !child.process().isUrgent()) {
+            // a job does not stay: no request needs it, and its successor may wait for its end
+
+            replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             if (child.leaving()) {
                 replyTo.accept(NodeReply.RETRY);
@@ -190,6 +239,13 @@ public final class ChildStops {
         StopReason reason = target == null ? StopReason.NODE_STOPPING : StopReason.HANDOFF;
         Shutdown limits =
                 insist ? limitsFor(child, target) : child.record().spec().shutdown();
+        if (child.process().delaysStop()) {
+            threads.control().after(BUSY_MILLIS, () -> {
+                if (child.process().delaysStop()) {
+                    queue.ended(child.name);
+                }
+            });
+        }
         long ranMillis = time.epochMillis() - child.record().changedAt();
         stop(child, reason, target, limits, insist ? null : () -> replyTo.accept(NodeReply.RETRY), stopped -> {
             if (child.abandoned()) {
@@ -203,13 +259,46 @@ public final class ChildStops {
 
     /**
      * The time limit for the stop of a child. A node that shuts down gives a run of a schedule more time, up to its own
-     * drain timeout. A restart by an operator does not.
+     * drain timeout, and other methods what {@link DrainTime} allows. A restart by an operator does not.
      */
     private Shutdown limitsFor(HostedChild child, @Nullable String target) {
         Shutdown own = child.record().spec().shutdown();
         boolean restarts = target != null && child.record().hostedBy(target);
         boolean shorter = own.mode() == Shutdown.Mode.TIMEOUT && own.timeout().compareTo(afterRun.timeout()) < 0;
-        return child.inRun == child.process() && shorter && !restarts ? afterRun : own;
+        if (restarts) {
+            return own;
+        }
+        if (child.inRun == child.process() && shorter) {
+            return afterRun;
+        }
+        DrainTime current = drain;
+        return current == null ? own : current.limitOf(child.record().spec(), time.millis());
+    }
+
+    /**
+     * Stops a child, and writes its state together with another spec. A method that takes long is not interrupted: the
+     * reply is RETRY then. A reentrant child may always have an open answer, so it gets the time of a drain instead.
+     */
+    void replace(
+            HostedChild child,
+            UnaryOperator<ChildRecord> newSpec,
+            @Nullable String target,
+            Consumer<NodeReply> replyTo) {
+        if (!child.is(HostedChild.Stage.RUNNING)) {
+            child.leaves();
+            writeReleased(child, newSpec, target, null, replyTo);
+            return;
+        }
+        StoredSpec spec = child.record().spec();
+        boolean insist = child.process().isReentrant() && child.process().awaitsAnswer();
+        stop(
+                child,
+                target == null ? StopReason.PASSIVATED : StopReason.HANDOFF,
+                target,
+                insist && !spec.hasOwnShutdown() ? afterRun : spec.shutdown(),
+                insist ? null : () -> replyTo.accept(NodeReply.RETRY),
+                stopped -> host.abandoned.afterItsEnd(
+                        child, () -> writeReleased(child, newSpec, target, stopped.state(), replyTo)));
     }
 
     /** Puts children to sleep that have been idle for the time in their spec. */
@@ -252,7 +341,11 @@ public final class ChildStops {
             @Nullable Runnable stays,
             Consumer<Stopped> then) {
         child.leaves();
-        child.mailbox.seal(target);
+        if (reason == StopReason.TERMINATED || !child.process().isReentrant()) {
+            child.mailbox.seal(target);
+        } else {
+            child.mailbox.sealAtStop(target);
+        }
         child.process()
                 .stop(reason, reason != StopReason.TERMINATED, limits, stays == null ? null : handoffTimeout)
                 .thenAcceptAsync(
@@ -262,6 +355,9 @@ public final class ChildStops {
                                 stays.run();
                             } else {
                                 host.abandoned.report(child, stopped);
+                                if (reason != StopReason.TERMINATED) {
+                                    lostStates.check(child, stopped, limits, drain);
+                                }
                                 host.events.stopped(child, reason);
                                 then.accept(stopped);
                             }
@@ -305,8 +401,17 @@ public final class ChildStops {
 
     private void writeReleased(
             HostedChild child, @Nullable String target, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
+        writeReleased(child, UnaryOperator.identity(), target, state, replyTo);
+    }
+
+    private void writeReleased(
+            HostedChild child,
+            UnaryOperator<ChildRecord> newSpec,
+            @Nullable String target,
+            byte @Nullable [] state,
+            Consumer<NodeReply> replyTo) {
         UnaryOperator<ChildRecord> change =
-                unlessFinished(child, record -> record.released(target, state, time.epochMillis()));
+                unlessFinished(child, record -> newSpec.apply(record).released(target, state, time.epochMillis()));
         child.last = change.apply(child.endOfRun.apply(child.record()));
         host.change(
                 child,

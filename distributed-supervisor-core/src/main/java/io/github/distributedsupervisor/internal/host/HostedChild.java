@@ -73,6 +73,7 @@ public final class HostedChild {
     private @Nullable Runnable missedEnd;
 
     private boolean superseded;
+    private boolean toldLostState;
     /** Whether it ignored its interruption when it was stopped. */
     private volatile boolean abandoned;
     /** Whether it has left this node. A change of its record may still be in progress. */
@@ -140,6 +141,12 @@ public final class HostedChild {
         process = next;
     }
 
+    /** Its spec has changed before its first process began. */
+    void startsAs(RunningChild other) {
+        move(Stage.STARTING, is(Stage.STARTING));
+        process = other;
+    }
+
     /** Its back-off is over. */
     void startsAgain() {
         move(Stage.STARTING, is(Stage.BACKING_OFF));
@@ -196,6 +203,13 @@ public final class HostedChild {
     boolean tellsEnd() {
         boolean first = toldEnd != process;
         toldEnd = process;
+        return first;
+    }
+
+    /** Returns true only the first time. Any thread. */
+    synchronized boolean tellsLostState() {
+        boolean first = !toldLostState;
+        toldLostState = true;
         return first;
     }
 

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,6 +21,10 @@ class SupervisorHealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = {"distributedSupervisorHealthIndicator", "distributedSupervisorHealthContributor"})
     HealthIndicator distributedSupervisorHealthIndicator(ListableBeanFactory beanFactory) {
-        return new SupervisorHealthIndicator(Supervisors.of(beanFactory));
+        HealthIndicator supervisors = new SupervisorHealthIndicator(Supervisors.of(beanFactory));
+        OwnMember member = beanFactory.getBeanProvider(OwnMember.class).getIfAvailable();
+        return member == null || member.certificateExpiry().isEmpty()
+                ? supervisors
+                : new CertificateHealth(supervisors, member);
     }
 }

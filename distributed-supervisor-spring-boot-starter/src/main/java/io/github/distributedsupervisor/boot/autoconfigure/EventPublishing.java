@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.boot.ValueChangedEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
@@ -87,6 +88,11 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void childStateUnreadable(ChildId id, String type, String why) {
         publisher.publishEvent(new ChildStateUnreadableEvent(supervisor, id, type, why));
+    }
+
+    @Override
+    public void valueChanged(String valueClass, String why) {
+        publisher.publishEvent(new ValueChangedEvent(supervisor, valueClass, why));
     }
 
     @Override
