@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.tutorial;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
@@ -23,7 +22,7 @@ class RoomApplication {
         int join(String user) throws IllegalArgumentException;
     }
 
-    @SupervisedChild(value = "room", answers = IllegalArgumentException.class) // other unchecked ones are crashes
+    @SupervisedChild(value = "room", onDemand = true, answers = IllegalArgumentException.class)
     static class RoomChild implements Room, Child, Stateful<TreeSet<String>> {
         private final TreeSet<String> users = new TreeSet<>();
 
@@ -47,8 +46,7 @@ class RoomApplication {
     @Bean
     ApplicationRunner user(DistributedSupervisor supervisor) {
         return arguments -> {
-            supervisor.getOrStart("room-1", ChildSpec.of(RoomChild.class));
-            Room room = supervisor.child("room-1", Room.class); // wherever it runs now
+            Room room = supervisor.child("room:1", Room.class); // starts with its first call, on any node
             System.out.println(room.join("user of node " + supervisor.nodes().size()) + " in the room");
         };
     }
