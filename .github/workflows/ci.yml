@@ -27,7 +27,7 @@ jobs:
         script: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
             && '["run"]'
-            || '["full faults", "full faults-older", "full database", "full tls", "full versions", "full applications", "full brokers", "full deployments", "full simulation", "full stores", "full app", "staged"]') }}
+            || '["full faults", "full faults-older", "full database", "full tls", "full versions", "full applications", "full brokers", "full deployments", "full simulation", "full stores", "full guest", "full guest-mysql", "full app", "staged"]') }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -44,6 +44,8 @@ jobs:
           path: ~/.m2
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
+      - if: matrix.script == 'full guest-mysql'
+        uses: mamba-org/setup-micromamba@v2
       # as root, because the fault tests create network namespaces
       - name: Run .ci/${{ matrix.script }}
         env:
