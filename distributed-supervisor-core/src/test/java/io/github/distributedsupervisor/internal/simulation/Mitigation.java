@@ -45,20 +45,20 @@ public enum Mitigation {
     AWAITS_THREAD(39, "a child that ignores its interruption starts elsewhere only when its thread has ended"),
     FOREIGN_MEMBERS(107, "a member without a supervisor is not counted"),
     TAKEN_NAMES(608, "the name of a running child stays taken when its record is missing"),
-    BEAT_IN_TERM(Mode.DATABASE, 171, "a beat counts only in the term and with the list that the node knows"),
-    ONE_CHANGE(Mode.DATABASE, 422, "of two changes of the same list, only one is written"),
-    ALL_AGREE(Mode.DATABASE, 178, "without the database, a lease needs all listed nodes, not a majority"),
-    NO_WHILE_DROPPING(Mode.DATABASE, 490, "a node says no to the nodes that its proposal leaves out"),
-    NEWCOMERS_NAMED(Mode.DATABASE, 156, "the nodes that a proposal adds must say yes too"),
-    TOLERANCE_ENDS(Mode.DATABASE, 898, "the nodes stop when none has beaten within the tolerance"),
-    WAIT_AFTER_DROP(Mode.DATABASE, 21, "after a node was dropped, nothing starts until its lease has ended"),
-    WAIT_PASSED_ON(Mode.DATABASE, 44, "a change passes on the wait of its author"),
-    STANDBY_WAITS(Mode.DATABASE, 238, "a standby waits for the whole tolerance"),
-    SUCCESSOR_OF_DEAD(Mode.DATABASE, 249, "a successor waits less only if a listed node has ended"),
-    INCARNATION_OF_TERM(Mode.DATABASE, 31, "the incarnations of a term are above those of all earlier terms"),
-    FENCED_SAVES(Mode.DATABASE, 110, "the store refuses the saves of a node that is not listed"),
+    BEAT_IN_TERM(Mode.DATABASE, 200, "a beat counts only in the term and with the list that the node knows"),
+    ONE_CHANGE(Mode.DATABASE, 7402, "of two changes of the same list, only one is written"),
+    ALL_AGREE(Mode.DATABASE, 618, "without the database, a lease needs all listed nodes, not a majority"),
+    NO_WHILE_DROPPING(Mode.DATABASE, 2781, "a node says no to the nodes that its proposal leaves out"),
+    NEWCOMERS_NAMED(Mode.DATABASE, 366, "the nodes that a proposal adds must say yes too"),
+    TOLERANCE_ENDS(Mode.DATABASE, 15718, "the nodes stop when none has beaten within the tolerance"),
+    WAIT_AFTER_DROP(Mode.DATABASE, 31, "after a node was dropped, nothing starts until its lease has ended"),
+    WAIT_PASSED_ON(Mode.DATABASE, 93, "a change passes on the wait of its author"),
+    STANDBY_WAITS(Mode.DATABASE, 558, "a standby waits for the whole tolerance"),
+    SUCCESSOR_OF_DEAD(Mode.DATABASE, 3879, "a successor waits less only if a listed node has ended"),
+    INCARNATION_OF_TERM(Mode.DATABASE, 21, "the incarnations of a term are above those of all earlier terms"),
+    FENCED_SAVES(Mode.DATABASE, 1580, "the store refuses the saves of a node that is not listed"),
     COMPARISON(Mode.DATABASE, 19, "after a loss, a takeover or a merge, the records are compared with the store"),
-    AGREED_CHECKPOINT(Mode.DATABASE, 37, "a checkpoint counts only when all listed nodes have agreed after it");
+    AGREED_CHECKPOINT(Mode.DATABASE, 2697, "a checkpoint counts only when all listed nodes have agreed after it");
 
     final Mode mode;
     /**
