@@ -54,9 +54,6 @@ final class Referee {
     private int losses;
     private boolean split;
 
-    /** Whether a standby has taken over, whose clock may be behind that of the nodes before. */
-    private boolean otherClock;
-
     /**
      * The last run of a schedule.
      *
@@ -131,7 +128,7 @@ final class Referee {
 
     /** A standby gets only what the store has. */
     void standbyTakesOver() {
-        otherClock = true;
+
         lost();
         IntStream.range(0, Simulation.PARTITIONS).forEach(this::hasLost);
     }
@@ -382,7 +379,7 @@ final class Referee {
         Run last = runs.get(process.madeBy());
         boolean recent = last != null && process.node().time().epochMillis() - last.scheduledFor() < LONGEST_DELAY;
         // the next run was planned by another clock, and this one has not passed it yet
-        boolean early = otherClock
+        boolean early = hasSlowerClock(process.node())
                 && record.spec().runs().stream()
                         .allMatch(run -> process.node().time().epochMillis() - run.next() < LONGEST_DELAY);
         return recent || early || record.spec().runs().isEmpty() ? null : "its schedule stands still";
@@ -392,5 +389,13 @@ final class Referee {
         if (!holds) {
             simulation.broken(message.get());
         }
+    }
+
+    /** A node that becomes active after all others have gone keeps its own time. */
+    private boolean hasSlowerClock(SimulatedNode node) {
+        return simulation.mode == Mode.DATABASE
+                && simulation.nodes().stream()
+                        .anyMatch(other ->
+                                other.time().epochMillis() - node.time().epochMillis() > PERIOD);
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import java.util.stream.IntStream;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,6 +132,10 @@ final class SimulatedGrid {
 
     /** Removes a node whose process has ended, when the others notice it. */
     void gone(SimulatedNode node, long noticed) {
+        SimulatedCluster own = clusterOf(node);
+        if (own != null && own.members().stream().allMatch(SimulatedNode::over)) { // nobody is left who could notice it
+            IntStream.range(0, Simulation.PARTITIONS).forEach(simulation.referee::hasLost);
+        }
         simulation.after(noticed, () -> {
             SimulatedCluster cluster = clusterOf(node);
             if (cluster != null) {
