@@ -9,13 +9,17 @@ import io.github.distributedsupervisor.internal.support.Time;
  */
 public class ClusterTime implements Time {
 
+    private static final long JUMP_MILLIS = 60_000;
+
     private final Time clock;
     private volatile long differenceMillis;
     private boolean fixed;
+    private volatile long jumpedMillis;
 
     /** @param clock the clock of this machine */
     public ClusterTime(Time clock) {
         this.clock = clock;
+        this.jumpedMillis = clock.millis();
         this.differenceMillis = clock.epochMillis() - clock.millis();
     }
 
@@ -34,11 +38,19 @@ public class ClusterTime implements Time {
         return clock.nanos();
     }
 
+    /** For how long this node has seen the time pass without a jump. */
+    public long steadyMillis() {
+        return clock.millis() - jumpedMillis;
+    }
+
     /** Adjusts the time to that of another node. Once this node takes part, its time is only set forward. */
     synchronized void heard(long theirs) {
         // both times are rounded down to milliseconds; without the -1, two nodes would set each other forward for ever
         long difference = theirs - clock.millis() - 1;
         if (!fixed || difference > differenceMillis) {
+            if (difference - differenceMillis > JUMP_MILLIS) {
+                jumpedMillis = clock.millis();
+            }
             differenceMillis = difference;
         }
         fixed = true;

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 public class GroupGuard extends Authority {
 
+    private static final Duration STEADY = Duration.ofHours(1);
+    private static final Duration WORST_CLOCK = Duration.ofDays(2);
+
     final GroupRules rules;
     final ListChanges changes;
     final Setup setup;
@@ -218,10 +221,15 @@ public class GroupGuard extends Authority {
         return rules.lowestIncarnation(term(), now);
     }
 
-    /** Only then does the next child with its name get a higher incarnation. */
+    /**
+     * Only in a later term does the next child with its name get a higher incarnation. A node that has taken over with a fast
+     * clock must also wait until no other node can have an older record of the child.
+     */
     @Override
     public boolean mayForget(ChildRecord tombstone) {
-        return tombstone.incarnation() < rules.lowestIncarnation(term(), 0);
+        boolean certainlyOld = time.steadyMillis() > STEADY.toMillis()
+                || time.epochMillis() - tombstone.changedAt() > WORST_CLOCK.toMillis();
+        return certainlyOld && tombstone.incarnation() < rules.lowestIncarnation(term(), 0);
     }
 
     // ---- the other nodes

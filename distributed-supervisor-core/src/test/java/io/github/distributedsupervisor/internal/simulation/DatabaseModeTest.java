@@ -367,4 +367,19 @@ class DatabaseModeTest {
         assertThat(host.records().storeReport().unsaved()).isZero();
         assertThat(simulation.store.all()).isEmpty();
     }
+
+    @Test
+    void standbyWithAFastClockKeepsTombstonesForAnHour() {
+        SimulatedNode active = add();
+        startChild();
+        new SimulatedClients(simulation).terminateOn(active, NAME);
+        simulation.runFor(LEASE);
+        simulation.end(active, 0);
+        simulation.grid.join(simulation.newNode(Duration.ofHours(2).toMillis()));
+
+        simulation.runFor(Duration.ofMinutes(50).toMillis());
+        assertThat(database.hasTombstone(NAME)).isTrue();
+        simulation.runFor(Duration.ofMinutes(30).toMillis());
+        assertThat(database.hasTombstone(NAME)).isFalse();
+    }
 }

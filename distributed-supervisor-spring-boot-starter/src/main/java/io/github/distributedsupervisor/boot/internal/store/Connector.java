@@ -36,7 +36,7 @@ final class Connector {
         if (!onlyForStore) {
             LOGGER.warn(
                     "The store of the supervisor shares the connections of the application, because {}. While"
-                            + " transactions hold all of them, no child can start and nothing is saved. Give the store"
+                            + " transactions hold all of them, no child can start and nothing is saved. The cluster keeps one connection for its heartbeats in the database mode. Give the store"
                             + " a pool of its own: a DataSource with @Bean(name = \"{}\", defaultCandidate = false).",
                     why,
                     StoreDatabase.DATA_SOURCE_BEAN);
