@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import java.util.stream.IntStream;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** Splits the cluster when members lose their connections, and merges the parts when they are connected again. */
 final class SimulatedGrid {

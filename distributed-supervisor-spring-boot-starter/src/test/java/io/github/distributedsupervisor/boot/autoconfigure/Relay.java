@@ -61,7 +61,13 @@ final class Relay implements AutoCloseable {
             while (!server.isClosed()) {
                 Socket client = server.accept();
                 sockets.add(client);
-                Socket target = new Socket(database.getHost(), database.getPort());
+                Socket target;
+                try {
+                    target = new Socket(database.getHost(), database.getPort());
+                } catch (IOException restarting) {
+                    end(client);
+                    continue;
+                }
                 sockets.add(target);
                 AtomicBoolean asked = new AtomicBoolean();
                 threads.execute(() -> copy(client, target, () -> {
