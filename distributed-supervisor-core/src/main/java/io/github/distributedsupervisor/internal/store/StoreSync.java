@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.internal.store;
 
+import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
@@ -143,12 +145,20 @@ public class StoreSync {
             Rule rule, @Nullable ChildRecord seen, @Nullable Version row, ChildRecord stored) {
         if (rule == Rule.MAP_WINS) {
             return seen == null || isLaterChild(stored, seen)
-                    ? put(seen, stored)
+                    ? restore(seen, stored)
                     : CompletableFuture.completedFuture(false);
         }
         return stored.unreadable() && seen != null && isAhead(seen, row)
                 ? CompletableFuture.completedFuture(false)
                 : merge(null, stored); // a refusal returns the whole record of the map
+    }
+
+    /** When all nodes stop together, a temporary child can be on its way between two of them. It must not come back. */
+    private CompletableFuture<Boolean> restore(@Nullable ChildRecord seen, ChildRecord stored) {
+        if (stored.spec().restart() != Restart.TEMPORARY || stored.phase() != Phase.RELEASED || !stored.established()) {
+            return put(seen, stored);
+        }
+        return put(seen, stored.removed(null, time.epochMillis()).withRevision(stored.revision() + 1));
     }
 
     private static boolean isLaterChild(ChildRecord stored, ChildRecord tombstone) {

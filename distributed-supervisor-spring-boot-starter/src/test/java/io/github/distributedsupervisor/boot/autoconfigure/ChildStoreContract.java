@@ -334,7 +334,7 @@ abstract class ChildStoreContract {
     }
 
     private void assertBack(DistributedSupervisor again, Map<String, Long> before) {
-        await().until(() -> StoredCluster.running(again).keySet().equals(Set.of("declared", "dynamic")));
+        await().untilAsserted(() -> assertThat(StoredCluster.running(again)).containsOnlyKeys("declared", "dynamic"));
         assertThat(again.children()).containsOnlyKeys("declared", "dynamic");
         StoredCluster.running(again)
                 .forEach((name, incarnation) -> assertThat(incarnation).isGreaterThan(before.get(name)));

@@ -1,0 +1,52 @@
+package io.github.distributedsupervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** All nodes have stopped while children were on their way from one to another. */
+class InterruptedHandOffTest {
+
+    private final MemoryStore store = new MemoryStore();
+
+    @Test
+    void onlyTheTemporaryChildStaysAway() throws IOException {
+        try (TestCluster cluster = new TestCluster(builder -> builder.store(store))) {
+            cluster.add();
+            cluster.first().startChild(ChildSpec.of(CounterChild.class).name("permanent"));
+            cluster.first()
+                    .startChild(
+                            ChildSpec.of(CounterChild.class).name("temporary").restart(Restart.TEMPORARY));
+            List<StoredChild> rows = List.copyOf(store.all());
+            cluster.killAll();
+            cluster.nodes.clear();
+            for (StoredChild row : rows) {
+                ChildRecord moving = RecordFormat.fromBytes(row.content())
+                        .running(0)
+                        .released(UUID.randomUUID().toString(), null, 0);
+                store.children.put(
+                        row.name(),
+                        new StoredChild(
+                                row.name(),
+                                row.type(),
+                                "RELEASED",
+                                false,
+                                row.incarnation(),
+                                row.revision(),
+                                RecordFormat.toBytes(moving)));
+            }
+
+            cluster.add();
+
+            await().until(() -> cluster.first().localChildren().containsKey("permanent"));
+            assertThat(cluster.first().children()).containsOnlyKeys("permanent");
+        }
+    }
+}
