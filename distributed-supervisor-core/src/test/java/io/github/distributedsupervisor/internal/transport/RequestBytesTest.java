@@ -152,8 +152,10 @@ class RequestBytesTest {
 
     private static byte[] pinned(Sample sample) throws IOException {
         Properties all = new Properties();
-        try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/node-requests.properties")) {
-            all.load(in);
+        for (String file : List.of("node-requests.properties", "node-requests-0.3.properties")) {
+            try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/" + file)) {
+                all.load(in);
+            }
         }
         assertThat(all).containsKey(sample.key());
         return HexFormat.of().parseHex(all.getProperty(sample.key()));
