@@ -156,6 +156,13 @@ public record ChildRecord(
         return this;
     }
 
+    /** When a sleeping child needs attention without being called, in epoch millis; the largest number for never. */
+    public long dueAt() {
+        return spec.paused() || spec.notes().suspended()
+                ? Long.MAX_VALUE
+                : spec.runs().stream().mapToLong(StoredSpec.PlannedRun::next).min().orElse(Long.MAX_VALUE);
+    }
+
     public boolean hostedBy(String member) {
         return live() && member.equals(host);
     }
