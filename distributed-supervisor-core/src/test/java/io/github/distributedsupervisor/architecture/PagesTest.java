@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.architecture;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files, headings, tests and classes to which the pages refer exist. */
+/** The files, headings, tests, classes and messages to which the pages refer exist. */
 class PagesTest {
 
     private static final Path ROOT = Path.of("..");
@@ -25,6 +27,9 @@ class PagesTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT))[`.]");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)[`.]");
+    private static final Pattern QUOTATION = Pattern.compile("\"([^\"]+)\"");
+    private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
+    private static final Pattern COMMIT = Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[\\da-f]{7,40}\\b");
 
     @Test
     void noLinkIsDead() throws IOException {
@@ -56,12 +61,49 @@ class PagesTest {
         }
     }
 
-    @Test
-    void classesOfHowItWorksExist() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/how-it-works.md", "CONTRIBUTING.md"})
+    void classesForContributorsExist(String page) throws IOException {
         Set<String> classes = classes();
-        List<String> named = find(CLASS, ROOT.resolve("docs/how-it-works.md")).toList();
+        List<String> named = find(CLASS, ROOT.resolve(page)).toList();
 
         assertThat(named).hasSizeGreaterThan(20).allMatch(classes::contains);
+    }
+
+    @Test
+    void quotedMessagesExist() throws IOException {
+        StringBuilder shipped = new StringBuilder();
+        for (Path source : sources()) {
+            if (source.toString().matches(".*distributed-supervisor-.*src.main.*[.]java")) {
+                shipped.append(JOINED_LITERALS.matcher(Files.readString(source)).replaceAll(""));
+            }
+        }
+        List<String> quoted = find(QUOTATION, ROOT.resolve("docs/troubleshooting.md"))
+                .flatMap(message -> Stream.of(message.split(" … ")))
+                .toList();
+
+        assertThat(quoted).hasSizeGreaterThan(20).allMatch(shipped.toString()::contains);
+    }
+
+    @Test
+    void onlyTheTableOfReleasesNamesCommits() throws IOException {
+        for (Path page : pages()) {
+            assertThat(Files.readAllLines(page))
+                    .as("commits in %s", page)
+                    .filteredOn(COMMIT.asPredicate())
+                    .allMatch(line -> page.endsWith("upgrading.md") && line.matches("\\| [\\d.]+ \\| \\w+ \\|"));
+        }
+    }
+
+    @Test
+    void readmeLeadsToEveryPage() throws IOException {
+        Path readme = ROOT.resolve("README.md");
+        Path design = ROOT.resolve("docs/how-it-works.md");
+List<Path> reached = new ArrayList<>(List.of(readme));
+find(LINK, readme).map(readme::resolveSibling).forEach(reached::add);
+find(LINK, design).map(design::resolveSibling).forEach(reached::add);
+
+assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
     }
 
     private static List<String> deadLinks(Path page) throws IOException {
@@ -103,10 +145,10 @@ class PagesTest {
     }
 
     /** Looks only into the sources, because other tests write into the build folders meanwhile. */
-    private static Set<String> classes() throws IOException {
+    private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
         try (Stream<Path> modules = Files.list(ROOT)) {
-            for (Path folder : modules.map(module -> module.resolve("src"))
+            for (Path folder : modules.map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(folder)) {
@@ -114,7 +156,11 @@ class PagesTest {
                 }
             }
         }
-        return sources.stream()
+        return sources;
+    }
+
+    private static Set<String> classes() throws IOException {
+        return sources().stream()
                 .map(file -> file.getFileName().toString().replaceFirst("[.](java|kt)$", ""))
                 .collect(Collectors.toSet());
     }

@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.boot.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.Bean;
+import io.github.distributedsupervisor.Child;
+import java.util.concurrent.CompletableFuture;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Schedule;
+import io.github.distributedsupervisor.test.SupervisorCluster;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+/** The template and the timeout that docs/children.md shows. */
+class TemplateExampleTest {
+
+    interface Meter {
+        CompletableFuture<String> unitAfter(long millis);
+    }
+
+    @SupervisedChild("meter")
+    static class MeterChild implements Meter, Child {
+        private final String unit;
+
+        MeterChild(String unit) {
+            this.unit = unit;
+        }
+
+        @Override
+        public CompletableFuture<String> unitAfter(long millis) {
+            return new CompletableFuture<String>().completeOnTimeout(unit, millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {
+        @Bean
+        @Scope("prototype")
+        MeterChild meter(String unit) {
+            return new MeterChild(unit);
+        }
+
+        @Bean
+        DistributedSupervisorCustomizer meterTemplate() {
+            return builder -> builder.onDemand(ChildSpec.of(MeterChild.class)
+                    .args("kWh")
+                    .schedule("read", Schedule.every(Duration.ofHours(1)))
+                    .passivateAfter(Duration.ofMinutes(5)));
+        }
+    }
+
+    @Test
+    void startsFromTheTemplateAndOutwaitsTheCallTimeout() {
+        try (SupervisorCluster cluster = SupervisorCluster.builder().nodes(1).classes(Application.class).properties("distributed-supervisor.call-timeout=200ms").start()) {
+            DistributedSupervisor supervisor = cluster.supervisor(0);
+            Meter patient = supervisor.ref("meter:7").timeout(Duration.ofMinutes(2)).as(Meter.class);
+
+            assertThat(patient.unitAfter(600).join()).isEqualTo("kWh");
+            assertThatThrownBy(() -> supervisor.child("meter:7", Meter.class).unitAfter(2_000).join())
+                    .hasCauseInstanceOf(ChildCallTimeoutException.class);
+        }
+    }
+}
