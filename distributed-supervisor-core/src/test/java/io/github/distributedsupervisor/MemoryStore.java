@@ -19,7 +19,7 @@ public final class MemoryStore implements ChildStore {
 
     private static final ThreadLocal<Boolean> HUNG = ThreadLocal.withInitial(() -> false);
 
-    final Map<String, StoredChild> children = new ConcurrentHashMap<>();
+    public final Map<String, StoredChild> children = new ConcurrentHashMap<>();
     final AtomicInteger blocked = new AtomicInteger();
     public volatile boolean failing;
     volatile boolean unreadable;

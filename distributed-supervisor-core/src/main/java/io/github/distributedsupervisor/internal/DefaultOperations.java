@@ -134,8 +134,10 @@ final class DefaultOperations implements SupervisorOperations {
         SortedSet<String> names = new TreeSet<>();
         long total = 0;
         boolean more = false;
-        for (NodeReply reply : gather(listing, asked, unreachable).values()) {
-            NodeReply.Page page = NodeReply.Page.of(reply);
+        List<NodeReply.Page> pages = new ArrayList<>();
+        gather(listing, asked, unreachable).values().forEach(reply -> pages.add(NodeReply.Page.of(reply)));
+        pages.add(new TablePages(parts.records()).of(listing, unreachable));
+        for (NodeReply.Page page : pages) {
             names.addAll(page.incarnations().keySet());
             total += page.total();
             more |= page.incarnations().size() == query.limit();

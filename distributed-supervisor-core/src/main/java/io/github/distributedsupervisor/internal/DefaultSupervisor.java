@@ -311,6 +311,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
             Set<Object> some = Set.copyOf(keys.subList(from, Math.min(from + atOnce, keys.size())));
             children.putAll(descriptions.describeAll(parts.records().inPartitions(some)));
         }
+        new TablePages(parts.records()).forEach(asleep -> children.putAll(descriptions.describeAll(asleep)));
         return children;
     }
 

@@ -35,6 +35,7 @@ import io.github.distributedsupervisor.internal.host.DurableHandOffs;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -65,6 +66,9 @@ public class NodeParts {
     public final Auditor auditor;
     final Timer leaseThread;
     private final NodeContext context;
+
+    /** Gets the sleeping children that were stored before the rows owned them. */
+    volatile Consumer<List<ChildRecord>> onOldRows = records -> {};
 
     /**
      * @param drainAsAsked handles a request of another node to drain this one
@@ -154,6 +158,11 @@ public class NodeParts {
                         () -> threads.control().execute(durable::handOff)),
                 leaseThread);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
+        if (context.records() instanceof SwitchedRecords switched) {
+            switched.rows()
+                    .attach(new NodeForRows(context, host, assignments, checks, found -> onOldRows.accept(found)));
+            host.catalog().leavesSleepingTo(switched::sleeping);
+        }
         coordinator.onMissingRecord(checks::all);
         directory.onChange(checks::all);
         directory.onGone(host::forgetSender);
@@ -171,7 +180,10 @@ public class NodeParts {
 
     /** A host writes missing records again at each sweep, so a name without a record is free after a few sweeps. */
     protected TakenNames takenNames(Settings settings, PartitionTable partitions) {
-        return new TakenNames(SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis(), partitions::partitionOf);
+        return new TakenNames(
+                SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis(),
+                partitions::partitionOf,
+                () -> !context.records().rowsDecide());
     }
 
     /**

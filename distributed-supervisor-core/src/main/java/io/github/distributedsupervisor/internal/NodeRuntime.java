@@ -121,6 +121,8 @@ final class NodeRuntime {
         }
         this.declarations = new DeclarationWatch(context, types, new SameArguments(types.codec()));
         node.loop.showsRecordsTo(this::see);
+        node.onOldRows = records ->
+                Optional.ofNullable(conversion).ifPresent(converter -> converter.see(Set.of(), records, List.of()));
         node.loop.atEachSweep(declarations::sweep);
         node.queries.answersAboutDeclarationsBy(declarations::answer);
         host.updates.checkStartsWith(declarations::beforeStart);

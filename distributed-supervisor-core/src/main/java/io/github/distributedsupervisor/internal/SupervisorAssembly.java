@@ -15,20 +15,17 @@ import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
-import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.ValueRules;
-import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
-import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.DueRuns;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
@@ -38,9 +35,6 @@ import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.MapRecords;
-import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -55,13 +49,13 @@ import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,37 +121,17 @@ public final class SupervisorAssembly {
             listeners.add(recorder);
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
-        Lease lease = new Lease(settings.lease(), time.clock(), hazelcast.getLifecycleService()::isRunning);
+
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
                 new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store() != null),
                 threads.control(),
                 threads.timer(),
                 closed::get);
-        Function<ChildStore, StoreSync> syncWith = store -> new StoreSync(
-                registry,
-                new StoreSync.Setup(
-                        store,
-                        threads.store(),
-                        threads.timer(),
-                        time,
-                        problem -> events.dispatch(listener -> listener.storeWentBack(problem))));
-        StoreSync sync;
-        Authority guard;
-        if (plan.store() instanceof ClusterDatabase database) {
-            GroupGuard.Setup setup = GroupGuard.Setup.of(
-                    database,
-                    NodeIdentity.addressOf(hazelcast.getCluster().getLocalMember()),
-                    syncWith,
-                    role -> events.dispatch(listener -> listener.roleChanged(role)));
-            sync = setup.sync();
-            GroupRules rules = new GroupRules();
-            guard = new GroupGuard(setup, rules, new ListChanges(rules), time, lease);
-        } else {
-            sync = plan.store() == null ? null : syncWith.apply(plan.store());
-            guard = Authority.of(settings.quorum(), time, lease);
-        }
-        Records records = new MapRecords(registry, sync, threads.control());
+        Ownership ownership = Ownership.of(plan, registry, threads, time, events);
+        Authority guard = ownership.guard();
+        Records records = ownership.records();
+        HeapWarning.watch(registry, records, threads);
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
         if (settings.quorum().isOn()) {
@@ -220,6 +194,10 @@ public final class SupervisorAssembly {
                 time,
                 new ChildHost.Limits(settings)));
 
+        Set<String> announcing = new HashSet<>(plan.factories().keySet());
+        announcing.removeIf(
+                type -> !Objects.requireNonNull(plan.factories().get(type)).actsOnlyInRuns());
+        DueRuns.announceRunsOf(host, record -> announcing.contains(record.spec().type()));
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 records,

@@ -83,4 +83,16 @@ public interface ChildFactory {
     default boolean isRefusal(Child child, Throwable failure) {
         return false;
     }
+
+    /**
+     * Whether these children act only in {@link Child#onSchedule}. With {@code cluster.records: database}, each run then begins
+     * only after the database has noted it, and between two runs another node takes over without waiting for the lease of a
+     * lost one. Runs still never overlap, but <b>two instances can exist for some seconds</b>, and none runs while the
+     * database is down. Called once.
+     *
+     * @return false by default
+     */
+    default boolean actsOnlyInRuns() {
+        return false;
+    }
 }

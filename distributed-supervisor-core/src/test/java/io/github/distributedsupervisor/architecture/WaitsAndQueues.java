@@ -41,6 +41,7 @@ final class WaitsAndQueues {
     /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
     static final DescribedPredicate<JavaClass> QUEUES = listed(
             "QUEUES",
+            "Batches", // one read, take or question for each open request, for 12 s at most
             "Channel", // mailbox.capacity for each child; mailbox.max-in-flight and mailbox.max-memory for all
             "Channels", // one entry for each child with open messages
             "ChildProcess", // a few commands of the supervisor

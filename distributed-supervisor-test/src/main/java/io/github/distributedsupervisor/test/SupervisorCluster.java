@@ -48,7 +48,7 @@ public final class SupervisorCluster implements AutoCloseable {
 
     private final String clusterName = "test-" + UUID.randomUUID();
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final MemoryDatabase database = new MemoryDatabase();
+    final MemoryDatabase database = new MemoryDatabase();
     private final LifeLog log = new LifeLog();
     private final MemberLosses losses = new MemberLosses(log);
     private final TreeMap<Integer, ClusterNode> nodes = new TreeMap<>();

@@ -88,7 +88,10 @@ final class SupervisorClusterExtension implements BeforeEachCallback, AfterEachC
         if (!wanted.defaults().isEmpty()) {
             builder.defaults(Defaults.parse(wanted.defaults()));
         }
-        if (wanted.database()) {
+        if (wanted.recordsInDatabase()) {
+            builder.recordsInDatabase();
+        }
+        if (wanted.database() || wanted.recordsInDatabase()) {
             builder.database(Duration.ofSeconds(wanted.outageToleranceSeconds()));
         }
         if (wanted.configurer() != ClusterConfigurer.class) {

@@ -93,6 +93,14 @@ public @interface SupervisorClusterTest {
     boolean database() default false;
 
     /**
+     * Like {@link #database}, and the rows own the children, as with {@code cluster.records=database}. An application with that
+     * setting gets it without asking.
+     *
+     * @return false by default
+     */
+    boolean recordsInDatabase() default false;
+
+    /**
      * With {@link #database}: how long children run on without the database. After the loss of all active nodes, a
      * standby waits just as long.
      *

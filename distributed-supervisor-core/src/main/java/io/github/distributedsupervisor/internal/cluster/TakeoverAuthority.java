@@ -78,7 +78,7 @@ public interface TakeoverAuthority {
     }
 
     /** Whether a tombstone that has expired may be deleted. */
-    default boolean mayForget(ChildRecord tombstone) {
+    default boolean mayForget(long incarnation, long removedAt) {
         return true;
     }
 

@@ -103,7 +103,7 @@ public final class ActionRunner {
             repair.rewriteRecord(rewrite.name(), rewrite.incarnation());
         } else if (action instanceof Action.HandOff handOff) {
             withWhole(handOff.record(), threads.control(), repair::handOff);
-        } else if (action instanceof Action.Suspect suspect) {
+        } else if (action instanceof Action.Suspect suspect && maySuspect(suspect.record())) {
             withWhole(
                     suspect.record(),
                     threads.control(),
@@ -116,9 +116,16 @@ public final class ActionRunner {
             coordinator.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
             claims.remove(remove.record());
-        } else if (action instanceof Action.Forget forget && guard.mayForget(forget.record())) {
+        } else if (action instanceof Action.Forget forget
+                && guard.mayForget(
+                        forget.record().incarnation(), forget.record().changedAt())) {
             context.records().purge(forget.record());
         }
+    }
+
+    /** A suspicion takes the row, and its host could then not release the child any more. */
+    private boolean maySuspect(ChildRecord record) {
+        return !context.records().rowsDecide() || claims.clearance(record) != null;
     }
 
     /**

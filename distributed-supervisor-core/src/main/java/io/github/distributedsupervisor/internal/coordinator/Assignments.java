@@ -12,10 +12,13 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.support.Window;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +80,19 @@ public final class Assignments {
         }
     }
 
+    /**
+     * Asks all other nodes about children of lost nodes that this node is about to take.
+     *
+     * @param then gets the names that no node can run any more
+     */
+    public void findEnded(Map<String, Long> incarnations, Consumer<Set<String>> then) {
+        takeover.ask(incarnations, context.directory().view(), name -> false, answer -> {
+            Set<String> ended = new HashSet<>(answer.agreed() ? incarnations.keySet() : Set.of());
+            ended.removeAll(answer.running());
+            then.accept(ended);
+        });
+    }
+
     /** The names that could not be claimed before wait in the queue. */
     private void cleared() {
         checks.hurry(
@@ -110,7 +126,15 @@ public final class Assignments {
     }
 
     /** Carries out the decisions of one pass. Without a clearance, their names stay in the queue. */
-    void add(List<Action.Assign> assigns, ClusterView view) {
+    void add(List<Action.Assign> all, ClusterView view) {
+        List<Action.Assign> assigns = new ArrayList<>();
+        for (Action.Assign assign : all) {
+            if (context.records().mayTakeAtOnce(assign.record())) {
+                pace(assign, () -> true);
+            } else {
+                assigns.add(assign);
+            }
+        }
         if (!context.leases().memberRuns()
                 || !context.takeovers().isClear(context.directory().members())) {
             checks.look();
@@ -175,10 +199,8 @@ public final class Assignments {
 
     private void claim(Action.Assign assign, Consumer<NodeReply> done) {
         ChildRecord record = assign.record();
-        if (assign.hostDied()
-                && !record.isOutline()
-                && assign.node().equals(context.directory().self())) {
-            claims.claimIfFree(record, record.incarnation(), reasonOf(assign), done);
+        if (assign.hostDied()) {
+            claims.claimAt(assign.node(), record, reasonOf(assign), done);
         } else {
             claims.claimAt(assign.node(), record.name(), record.incarnation(), reasonOf(assign), done);
         }

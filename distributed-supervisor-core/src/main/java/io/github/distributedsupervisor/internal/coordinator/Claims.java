@@ -57,6 +57,15 @@ public final class Claims {
         }
     }
 
+    /** The same with a record that was just read. */
+    void claimAt(String node, ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        if (node.equals(directory.self()) && !record.isOutline()) {
+            claimIfFree(record, record.incarnation(), reason, replyTo);
+        } else {
+            claimAt(node, record.name(), record.incarnation(), reason, replyTo);
+        }
+    }
+
     /** Also tells those who wait for the child when it runs. */
     private Consumer<NodeReply> telling(String name, String node, Consumer<NodeReply> replyTo) {
         return reply -> {
@@ -112,7 +121,9 @@ public final class Claims {
         if (record.hostedBy(directory.self())) {
             host.renounce(record); // prevents a late start of the previous instance
         }
-        boolean comesBack = record.spec().restart() != Restart.TEMPORARY || record.phase() == Phase.RELEASED;
+        boolean comesBack = record.spec().restart() != Restart.TEMPORARY
+                || record.phase() == Phase.RELEASED
+                || record.phase() == Phase.PASSIVE;
         if (!comesBack) {
             records.remove(record, condition);
             replyTo.accept(NodeReply.NONE);
@@ -120,8 +131,8 @@ public final class Claims {
         }
         byte[] state = unsaved.stateFor(record);
         long now = context.time().epochMillis();
-        ChildRecord anew =
-                record.claimedBy(directory.self(), context.takeovers().lowestIncarnation(now), now);
+        ChildRecord free = record.phase() == Phase.PASSIVE ? record.resumed(null, now) : record;
+        ChildRecord anew = free.claimedBy(directory.self(), context.takeovers().lowestIncarnation(now), now);
         ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
         Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());
@@ -182,6 +193,9 @@ public final class Claims {
      * @param record the record to claim or remove; null for a new one
      */
     Records.@Nullable Condition clearance(@Nullable ChildRecord record) {
+        if (context.records().mayTakeAtOnce(record)) {
+            return Records.Condition.NONE;
+        }
         Set<String> present = context.leases().holds() ? context.takeovers().clearance(directory.members()) : null;
         if (present == null) {
             return null;

@@ -38,7 +38,7 @@ public final class CoordinatedRecords {
                                     ? record.history().lastFailure()
                                     : null;
                             if (failure != null || !trusted.getAsBoolean()) {
-                                replyTo.accept(NodeReply.RETRY);
+                                replyTo.accept(answerTo(failure));
                             } else if (unreadable != null) {
                                 replyTo.accept(NodeReply.failed(unreadable));
                             } else {

@@ -165,8 +165,10 @@ public final class Coordinator {
         } else if (record.phase() == Phase.STARTING && record.host() != null) {
             if (claims.clearance(null) == null) {
                 replyTo.accept(NodeReply.RETRY); // a lost node may run another child with this name
-            } else {
+            } else if (mayBegin(record)) {
                 begin(record, replyTo);
+            } else {
+                replyTo.accept(NodeReply.RETRY);
             }
         } else if (record.phase() == Phase.QUARANTINED && failure != null) {
             replyTo.accept(NodeReply.quarantined(failure, record.incarnation()));
@@ -175,6 +177,11 @@ public final class Coordinator {
         } else {
             replyTo.accept(NodeReply.RETRY);
         }
+    }
+
+    /** If the rows decide, only a node's own take starts a child. Other requests can only wait for that start. */
+    private boolean mayBegin(ChildRecord record) {
+        return !context.records().rowsDecide() || host.find(record.name()) != null;
     }
 
     /** The answer to the start request of a child whose tombstone is replaced. */
@@ -205,10 +212,12 @@ public final class Coordinator {
             return;
         }
         long now = time.epochMillis();
+        // if the rows decide, a host writes itself into the record
+        boolean assigned = !context.records().rowsDecide() || directory.self().equals(node);
         ChildRecord created = ChildRecord.create(
                 RunPlanner.begin(spec, now),
                 previous,
-                node,
+                assigned ? node : null,
                 id,
                 context.takeovers().lowestIncarnation(now),
                 now);
@@ -229,6 +238,13 @@ public final class Coordinator {
                 start(spec, id, replyTo);
             } else if (node == null) {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
+            } else if (!assigned) {
+                directory.placed(node);
+                claims.claimAt(
+                        node,
+                        written,
+                        StartReason.FIRST,
+                        reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply));
             } else if (overtaken.test(written)) {
                 replyTo.accept(NodeReply.RETRY);
             } else {
@@ -291,7 +307,7 @@ public final class Coordinator {
                     && record.hostedBy(directory.self())
                     && record.incarnation() == incarnation
                     && record.phase() == Phase.STARTING;
-            if (mine) {
+            if (mine && mayBegin(record)) {
                 host.begin(record, StartReason.FIRST, replyTo);
             } else {
                 replyTo.accept(NodeReply.RETRY);
@@ -442,6 +458,12 @@ public final class Coordinator {
 
     private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
         String node = directory.view().placementOf(spec);
+        if (node != null && record.phase() == Phase.PASSIVE && context.records().mayTakeAtOnce(record)) {
+            // one statement instead of two; if the claim fails, the child sleeps on
+            claims.claimAt(node, record, StartReason.WAKE, reply -> {});
+            replyTo.accept(NodeReply.ok(record.incarnation()));
+            return;
+        }
         ChildRecord resumed = record.withSpec(spec).resumed(node, time.epochMillis());
         records.write(record, resumed, Records.Condition.NONE, replyTo, outcome -> {
             if (!outcome.applied()) {

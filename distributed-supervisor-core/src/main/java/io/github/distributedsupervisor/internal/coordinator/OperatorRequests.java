@@ -75,7 +75,13 @@ public final class OperatorRequests {
     }
 
     private void here(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
-        if (child.leaving()) {
+        boolean stops = request instanceof ChildRequest.Restart
+                || request instanceof ChildRequest.Move
+                || request instanceof ChildRequest.Update;
+        String outage = stops ? context.records().whyNothingStarts() : null;
+        if (outage != null) {
+            replyTo.accept(NodeReply.declined(outage));
+        } else if (child.leaving()) {
             replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
             child.whenSettled(() -> handle(request, replyTo));

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 /** Checks one slice of the {@link WorkQueue}: reads its records, decides, and has the differences repaired. */
 final class Pass {
 
-    private static final long TOMBSTONE_MILLIS = 3_600_000;
     /** A sleeping child wakes this many sweeps before its run. */
     private static final int SWEEPS_AHEAD = 2;
 
@@ -155,7 +155,7 @@ final class Pass {
                 new ReconcileInput.Limits(
                         settings.stableAfter().toMillis(),
                         parts.moves().mostDecided(),
-                        TOMBSTONE_MILLIS,
+                        Records.TOMBSTONE_MILLIS,
                         settings.minResidency().toMillis(),
                         SWEEPS_AHEAD * sweepMillis,
                         sweepMillis),

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
@@ -16,6 +17,7 @@ import java.util.function.ToIntFunction;
 public class TakenNames {
 
     private final long keptMillis;
+    private final BooleanSupplier keepsAll;
     private final ToIntFunction<String> partitionOf;
     /** By partition, when each child was started or its record was last seen. */
     private final Map<Integer, Map<String, Long>> present = new ConcurrentHashMap<>();
@@ -29,6 +31,12 @@ public class TakenNames {
      *     again
      */
     public TakenNames(long keptMillis, ToIntFunction<String> partitionOf) {
+        this(keptMillis, partitionOf, () -> true);
+    }
+
+    /** @param keepsAll false when entries are evicted, so that a missing one means nothing */
+    public TakenNames(long keptMillis, ToIntFunction<String> partitionOf, BooleanSupplier keepsAll) {
+        this.keepsAll = keepsAll;
         this.keptMillis = keptMillis;
         this.partitionOf = partitionOf;
     }
@@ -66,7 +74,7 @@ public class TakenNames {
             if (record != null && record.live() && coordinated.test(partition)) {
                 known.put(name, readMillis);
                 missing.remove(name);
-            } else if (record != null || !coordinated.test(partition)) {
+            } else if (record != null || !coordinated.test(partition) || !keepsAll.getAsBoolean()) {
                 known.remove(name);
                 missing.remove(name);
             } else if (at != null && at < readMillis) {
@@ -93,6 +101,6 @@ public class TakenNames {
     protected boolean isTaken(String name, long nowMillis) {
         boolean known = presentIn(partitionOf.applyAsInt(name)).containsKey(name); // first: see() moves it
         Long since = missing.get(name);
-        return known || (since != null && nowMillis - since <= keptMillis);
+        return keepsAll.getAsBoolean() && (known || (since != null && nowMillis - since <= keptMillis));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +73,11 @@ final class Takeover {
      * @param then gets the result later, on the control thread
      */
     void ask(Map<String, Long> names, ClusterView view, Consumer<Answer> then) {
+        ask(names, view, claims::isOpen, then);
+    }
+
+    /** @param claimed tells which claims of this node count as running */
+    void ask(Map<String, Long> names, ClusterView view, Predicate<String> claimed, Consumer<Answer> then) {
         if (!context.leases().memberRuns()
                 || !view.members().equals(context.directory().members())) {
             threads.control().execute(() -> then.accept(Answer.askAgain(0)));
@@ -97,14 +103,16 @@ final class Takeover {
                             }
                             Map<String, NodeReply> replies = new HashMap<>();
                             answers.forEach((node, answer) -> replies.put(node, answer.getNow(NodeReply.NONE)));
-                            then.accept(evaluate(question, replies));
+                            then.accept(evaluate(question, replies, claimed));
                         },
                         threads.control());
     }
 
-    private Answer evaluate(AuditRequest.AskTakeover question, Map<String, NodeReply> answers) {
+    private Answer evaluate(
+            AuditRequest.AskTakeover question, Map<String, NodeReply> answers, Predicate<String> claimed) {
         Set<String> members = question.members();
-        Set<String> running = new HashSet<>(running(question.incarnations()).keySet());
+        Set<String> running =
+                new HashSet<>(running(question.incarnations(), claimed).keySet());
         long holdMillis = guard.giveUp(members);
         for (NodeReply reply : answers.values()) {
             NodeReply.TakeoverAnswer answer = NodeReply.TakeoverAnswer.of(reply);
@@ -138,17 +146,17 @@ final class Takeover {
             return NodeReply.RETRY;
         }
         long hold = guard.giveUpAsAsked(question.members(), context.directory().members());
-        return new NodeReply.TakeoverAnswer(running(question.incarnations()), hold).toReply();
+        return new NodeReply.TakeoverAnswer(running(question.incarnations(), claims::isOpen), hold).toReply();
     }
 
     /**
      * Returns those children of which this node has an instance, and those that it is claiming. An abandoned instance
      * counts only if it is newer than the record. Any thread.
      */
-    private Map<String, Long> running(Map<String, Long> names) {
+    private Map<String, Long> running(Map<String, Long> names, Predicate<String> isClaimed) {
         Map<String, Long> running = new HashMap<>();
         names.forEach((name, incarnation) -> {
-            boolean claimed = claims.isOpen(name); // must be first: the child of a finished claim is found below
+            boolean claimed = isClaimed.test(name); // must be first: the child of a finished claim is found below
             HostedChild child = host.find(name);
             long here = child == null ? 0 : child.record().incarnation();
             if (claimed || here > incarnation || (child != null && !child.abandoned())) {

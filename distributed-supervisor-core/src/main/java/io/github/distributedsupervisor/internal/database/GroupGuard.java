@@ -9,21 +9,12 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.ListChanges;
-import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.group.Successors;
-import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
-import io.github.distributedsupervisor.spi.ChildStore;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +27,6 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +41,7 @@ public class GroupGuard extends Authority {
 
     final GroupRules rules;
     final ListChanges changes;
-    final Setup setup;
+    final GroupSetup setup;
     final Roles roles;
     /** Lasts for the outage tolerance from the last successful beat. */
     private final Lease beaten;
@@ -63,6 +53,11 @@ public class GroupGuard extends Authority {
     private @Nullable Set<String> proposal;
     private long waitUntilMillis;
     private long resignations;
+    private long readyTerm = Long.MIN_VALUE;
+
+    /** When this node was last outside the list, or joined another cluster. */
+    private long outsideMillis = Long.MIN_VALUE;
+
     private volatile boolean aloneWithoutDatabase;
     private boolean allHeard;
     private boolean takesChildren;
@@ -75,39 +70,7 @@ public class GroupGuard extends Authority {
     private volatile Runnable onChange = () -> {};
     private final AtomicBoolean lossesAccepted = new AtomicBoolean();
 
-    /**
-     * What the guard needs from outside.
-     *
-     * @param id the id of this node in the list
-     * @param onRole gets each new kind of role; must not block
-     */
-    public record Setup(
-            String id,
-            GroupStore store,
-            StoreSync sync,
-            Successors successors,
-            long toleranceMillis,
-            Consumer<NodeRole> onRole) {
-
-        /** With a random id. The address in it is only for people. */
-        public static Setup of(
-                ClusterDatabase database,
-                String address,
-                Function<ChildStore, StoreSync> syncWith,
-                Consumer<NodeRole> onRole) {
-            Path locks = database.lockDirectory();
-            String id = String.format("%016x@%s", new SecureRandom().nextLong(), address.replace(' ', '_'));
-            return new Setup(
-                    id,
-                    database.openGroup(),
-                    syncWith.apply(database.fencedFor(id)),
-                    locks == null ? Successors.NONE : new LockFiles(locks),
-                    database.toleranceMillis(),
-                    onRole);
-        }
-    }
-
-    public GroupGuard(Setup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
+    public GroupGuard(GroupSetup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
         super(time, lease);
         this.setup = setup;
         this.rules = rules;
@@ -138,7 +101,24 @@ public class GroupGuard extends Authority {
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
-                setup.toleranceMillis());
+                setup.toleranceMillis(),
+                aboutRows());
+    }
+
+    private Standing.Rows aboutRows() {
+        if (setup.rows() == null) {
+            return Standing.Rows.UNWANTED;
+        }
+        return readyTerm == row.term() ? Standing.Rows.READY : Standing.Rows.WANTED;
+    }
+
+    synchronized void readyIn(Group list) {
+        readyTerm = list.term();
+    }
+
+    /** Runs a step unless a later list is known. */
+    synchronized boolean inTermOf(Group list, BooleanSupplier step) {
+        return row.isSameChange(list) && step.getAsBoolean();
     }
 
     synchronized void wants(boolean listed, boolean children) {
@@ -157,11 +137,17 @@ public class GroupGuard extends Authority {
             if (newer.term() <= row.term()) {
                 return;
             }
-            if (newer.waitMillis() > 0 || !newer.nodes().containsAll(row.nodes()) || !row.lists(setup.id())) {
+            if (newer.waitMillis() > 0
+                    || !newer.nodes().containsAll(row.nodes())
+                    || !row.lists(setup.id())
+                    || newer.marked() != row.marked()) {
                 trust.doubt();
             }
             if (newer.isRewritten() && row.lists(setup.id())) {
-                setup.sync().wentBack("it had an earlier list of active nodes");
+                setup.wentBack(newer, "it had an earlier list of active nodes");
+            }
+            if (setup.rows() != null) {
+                setup.rows().follow(newer, setup.id());
             }
             row = newer;
             proposal = null;
@@ -185,6 +171,7 @@ public class GroupGuard extends Authority {
         if (!standing().isListed()) {
             admitted = false;
             resignations++;
+            outsideMillis = time.millis();
             lease().revoke();
         }
     }
@@ -211,6 +198,10 @@ public class GroupGuard extends Authority {
         return Math.max(0, waitUntilMillis - time.millis());
     }
 
+    synchronized void shortenWait(long mostMillis) {
+        waitUntilMillis = Math.min(waitUntilMillis, time.millis() + mostMillis);
+    }
+
     @Override
     public long term() {
         return row.term();
@@ -226,10 +217,10 @@ public class GroupGuard extends Authority {
      * clock must also wait until no other node can have an older record of the child.
      */
     @Override
-    public boolean mayForget(ChildRecord tombstone) {
-        boolean certainlyOld = time.steadyMillis() > STEADY.toMillis()
-                || time.epochMillis() - tombstone.changedAt() > WORST_CLOCK.toMillis();
-        return certainlyOld && tombstone.incarnation() < rules.lowestIncarnation(term(), 0);
+    public boolean mayForget(long incarnation, long removedAt) {
+        boolean certainlyOld =
+                time.steadyMillis() > STEADY.toMillis() || time.epochMillis() - removedAt > WORST_CLOCK.toMillis();
+        return certainlyOld && incarnation < rules.lowestIncarnation(term(), 0);
     }
 
     // ---- the other nodes
@@ -252,7 +243,7 @@ public class GroupGuard extends Authority {
             }
             peers.put(other.node(), other);
         }
-        if (before == null || (standing.asks() && !standing.equals(before))) {
+        if (before == null || (standing.asks() && !standing.equals(before)) || standing.rows() != before.rows()) {
             onChange.run();
         }
     }
@@ -322,6 +313,7 @@ public class GroupGuard extends Authority {
     @Override
     public synchronized void moved() {
         super.moved();
+        outsideMillis = time.millis();
         peers.clear();
         allHeard = false;
         trust.doubt();
@@ -354,6 +346,10 @@ public class GroupGuard extends Authority {
 
     void comparisonEnded(@Nullable String problem) {
         comparisonProblem = problem;
+    }
+
+    synchronized long doubts() {
+        return trust.doubts();
     }
 
     synchronized void invalidateMap() {
@@ -430,6 +426,12 @@ public class GroupGuard extends Authority {
         return super.isClear(members) && trusts(members);
     }
 
+    /** With rows, only a node that has been outside can lose what it has taken. */
+    @Override
+    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+        return row.marked() ? outsideMillis >= sinceMillis : super.hasLostNewMember(sinceMillis, earlier, members);
+    }
+
     // ---- operators
 
     @Override
@@ -445,10 +447,10 @@ public class GroupGuard extends Authority {
         }
     }
 
-    /** Only a standby needs this. A listed node drops the missing ones by itself. */
+    /** A listed node drops the missing ones by itself, and needs this only while it waits for the outage tolerance. */
     @Override
     public int acceptLosses() {
-        if (standing().isListed()) {
+        if (standing().isListed() && waitMillis() <= row.holdMillis()) {
             return 0;
         }
         int missing = missing().size();

@@ -45,6 +45,7 @@ final class GroupKeeper {
     private final Successors successors;
     private final ListChanges changes;
     private final LoneOutage outage;
+    private final RowSwitch rowSwitch;
     private final StandbyWatch watch = new StandbyWatch();
     private final Timer thread;
     private final Executor database;
@@ -81,6 +82,7 @@ final class GroupKeeper {
         this.outage = new LoneOutage(guard.lease().length().toMillis());
         this.thread = context.threads().ownThread("group");
         this.database = context.threads().ownThread("database");
+        this.rowSwitch = new RowSwitch(context, guard, this::wake);
         this.records = new RecordCheck(context, guard, () -> {
             wake();
             parts.children().reconcile().run();
@@ -150,6 +152,7 @@ final class GroupKeeper {
                 announce();
                 checkOutage();
                 records.check(!parts.keeper().isSuspended());
+                rowSwitch.turn();
             }
             guard.roles.report();
             again = busy;
@@ -262,10 +265,23 @@ final class GroupKeeper {
                         context.time().millis());
         if (nodes != null) {
             propose(self, nodes);
+        } else if (needsNewTerm(self)) {
+            propose(self, self.row().nodes());
         } else if (++heartbeats % LeaseKeeper.ROUNDS_PER_LEASE == 0
                 && self.row().nodes().size() > 1) {
             call(store::read, guard::counted); // the heartbeats of the others count too
         }
+    }
+
+    /** A long wait that is over leaves the row, or the next process would wait again. */
+    private boolean needsNewTerm(Standing self) {
+        Group row = self.row();
+        if (row.marked() && guard.takeAcceptedLosses()) {
+            guard.shortenWait(row.holdMillis());
+        }
+        return rowSwitch.isComplete(self)
+                || rowSwitch.isOverdue()
+                || (row.marked() && row.waitMillis() > row.holdMillis() && guard.waitMillis() == 0);
     }
 
     private boolean mayLeave() {
@@ -285,7 +301,8 @@ final class GroupKeeper {
 
     private void propose(Standing self, Set<String> nodes) {
         if (guard.propose(self.row(), nodes)) {
-            Group next = next(self.row(), nodes, self, guard.waitMillis() > 0);
+            Group changed = next(self.row(), nodes, self, guard.waitMillis() > 0, 0);
+            Group next = nodes.equals(self.row().nodes()) && rowSwitch.isComplete(self) ? changed.withMark() : changed;
             call(() -> store.replace(self.row(), next), replaced -> {
                 if (replaced) {
                     guard.learn(next);
@@ -296,14 +313,15 @@ final class GroupKeeper {
         }
     }
 
-    private Group next(Group old, Set<String> nodes, Standing self, boolean waiting) {
-        return guard.rules.next(
+    private Group next(Group old, Set<String> nodes, Standing self, boolean waiting, long earlyMillis) {
+        Group next = guard.rules.next(
                 old,
                 nodes,
                 self,
                 guard.members().peers(),
                 waiting,
                 context.time().epochMillis());
+        return guard.rules.withRemainingWait(next, guard.waitMillis(), earlyMillis);
     }
 
     /** Finds out why a statement has changed nothing. */
@@ -318,13 +336,13 @@ final class GroupKeeper {
     }
 
     private void writeAgain(Standing self, Group outdated) {
-        guard.setup
-                .sync()
-                .wentBack("it has lost or changed the list of active nodes of term "
+        guard.setup.wentBack(
+                self.row(),
+                "it has lost or changed the list of active nodes of term "
                         + self.row().term());
         Set<String> nodes =
                 Objects.requireNonNullElse(self.proposal(), self.row().nodes());
-        Group next = next(self.row(), nodes, self, true).rewritten();
+        Group next = next(self.row(), nodes, self, true, 0).rewritten();
         write(next, () -> outdated.equals(Group.NONE) ? store.insert(next) : store.replace(outdated, next));
     }
 
@@ -372,12 +390,14 @@ final class GroupKeeper {
         long needed = unknown && !accepted
                 ? Group.FOREVER
                 : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
-        guard.roles.watches(still, needed, unknown);
-        if (still >= needed && mayTake(self)) {
+        long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
+        guard.roles.watches(still, least, unknown);
+        if (still >= least && mayTake(self)) {
             Set<String> nodes =
                     new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
             nodes.add(self.id());
-            Group next = next(newest, nodes, self, lost || unknown || guard.waitMillis() > 0);
+            Group next =
+                    next(newest, nodes, self, lost || unknown || guard.waitMillis() > 0, Math.max(0, needed - still));
             taking = true;
             write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
         }
@@ -385,6 +405,7 @@ final class GroupKeeper {
 
     private boolean mayTake(Standing self) {
         return self.asks()
+                && guard.rules.mayBeListed(self, self.row())
                 && self.takesChildren()
                 && guard.memberRuns()
                 && !parts.keeper().isSuspended()

@@ -6,12 +6,14 @@ import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.store.RowRecords;
 import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -73,7 +75,10 @@ final class RecordCheck {
 
     /** @param atRest false while this node joins another cluster */
     void check(boolean atRest) {
-        if (guard.standing().isListed() ? !guard.lease().isOver() : guard.isWithActiveNode()) {
+        Standing self = guard.standing();
+        if (self.row().marked()) {
+            mapIsRecent(); // an old entry cannot bring a child back
+        } else if (self.isListed() ? !guard.lease().isOver() : guard.isWithActiveNode()) {
             mapIsRecent();
         }
         if (!atRest || underWay.get()) {
@@ -89,6 +94,12 @@ final class RecordCheck {
             run(this::putBack);
             return;
         }
+        if (awaitsMark(self)) {
+            return;
+        }
+        if (guard.waitMillis() > 0) {
+            guard.setup.rowsUnder(self.row()).ifPresent(RowRecords::repairSoon);
+        }
         Consumer<Set<String>> compared =
                 guard.beginComparison(context.directory().members());
         if (compared != null) {
@@ -98,9 +109,22 @@ final class RecordCheck {
         }
     }
 
+    /** A new cluster loads nothing if the rows are about to own the children, because the table may be larger than the heap. */
+    private boolean awaitsMark(Standing self) {
+        return self.isListed()
+                && !self.row().marked()
+                && !guard.isAdmitted()
+                && self.rows() != Standing.Rows.UNWANTED
+                && guard.members().peers().stream()
+                        .noneMatch(peer -> self.row().lists(peer.id()) && peer.rows() == Standing.Rows.UNWANTED);
+    }
+
     private boolean compare(Consumer<Set<String>> compared) throws InterruptedException {
         try {
-            int copied = guard.setup.sync().compare(ownPartitionsFirst(), StoreSync.Rule.LATER_WINS);
+            Optional<RowRecords> rows = guard.setup.rowsUnder(guard.standing().row());
+            int copied = rows.isPresent()
+                    ? rows.get().restore(new LinkedHashSet<>(ownPartitionsFirst()))
+                    : guard.setup.sync().compare(ownPartitionsFirst(), StoreSync.Rule.LATER_WINS);
             if (copied > 0) {
                 LOG.info("{} records of children restored from the store", copied);
             }

@@ -133,7 +133,11 @@ final class Roles {
                     NodeRole.Kind.WAITING,
                     self,
                     wait,
-                    "starts no children for " + seconds(wait) + ", until those of a lost node have certainly stopped");
+                    self.row().marked()
+                            ? "starts sleeping and new children, and in " + seconds(wait)
+                                    + " also those that a lost node was running, when they have certainly stopped"
+                            : "starts no children for " + seconds(wait)
+                                    + ", until those of a lost node have certainly stopped");
         }
         return role(
                 NodeRole.Kind.ACTIVE,
@@ -162,6 +166,12 @@ final class Roles {
                     null,
                     "it is listed, and becomes active when it has read the stored records"
                             + (problem == null ? "" : ". That fails: " + problem));
+        }
+        if (!guard.rules.mayBeListed(self, self.row())) {
+            return standby(
+                    self,
+                    null,
+                    "the rows in the database own the children of this cluster. Set distributed-supervisor.cluster.records=database on this node too");
         }
         if (!self.takesChildren()) {
             return standby(self, null, "it takes no children, or has not started yet");

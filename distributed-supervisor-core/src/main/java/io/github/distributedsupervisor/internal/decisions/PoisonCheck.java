@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.decisions;
 
+import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
@@ -201,7 +202,7 @@ final class PoisonCheck {
     @Nullable
     Long ranMillis(ChildRecord record) {
         Long lost = suspects.lostAt().get(record.host());
-        if (lost == null || record.history().suspicion().trusted()) {
+        if (lost == null || record.history().suspicion().trusted() || BetweenRuns.is(record)) {
             return null;
         }
         if (record.phase() != Phase.RUNNING) {

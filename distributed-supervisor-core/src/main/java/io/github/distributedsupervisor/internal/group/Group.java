@@ -14,8 +14,16 @@ import java.util.TreeSet;
  * @param waitMillis how long a node that learns this row must wait before it starts children
  * @param leaseMillis the longest lease of the listed nodes
  * @param toleranceMillis the longest outage tolerance of the listed nodes, or {@link #FOREVER}
+ * @param marked whether the rows own the children
  */
-public record Group(long term, long beat, Set<String> nodes, long waitMillis, long leaseMillis, long toleranceMillis) {
+public record Group(
+        long term,
+        long beat,
+        Set<String> nodes,
+        long waitMillis,
+        long leaseMillis,
+        long toleranceMillis,
+        boolean marked) {
 
     /** The tolerance with which no outage stops a child. */
     public static final long FOREVER = Long.MAX_VALUE;
@@ -26,20 +34,29 @@ public record Group(long term, long beat, Set<String> nodes, long waitMillis, lo
     /** The first beat of a list that replaces one which the database has lost. No term counts so far by itself. */
     private static final long REWRITTEN = 1L << 40;
 
+    /** Begins a marked list. Earlier releases cannot read such a list, because it is not in the order of its words. */
+    public static final String MARK = "~rows ";
+
+    /** Without the mark. */
+    public Group(long term, long beat, Set<String> nodes, long waitMillis, long leaseMillis, long toleranceMillis) {
+        this(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, false);
+    }
+
     public Group {
         nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));
     }
 
-    /** Reads the text of {@link #list}. */
-    public static Set<String> nodesOf(String list) {
-        return list.isBlank()
-                ? Set.of()
-                : new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
+    /** Reads the text of {@link #list}. An earlier release passes the mark on as if it were a node. */
+    public static Group of(long term, long beat, String list, long waitMillis, long leaseMillis, long toleranceMillis) {
+        Set<String> nodes = new TreeSet<>(Arrays.asList(list.trim().split(" +", -1)));
+        nodes.remove("");
+        boolean marked = nodes.remove(MARK.trim());
+        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, marked);
     }
 
     /** The nodes as one text, which is the same for the same nodes. */
     public String list() {
-        return String.join(" ", nodes);
+        return (marked ? MARK : "") + String.join(" ", nodes);
     }
 
     public boolean lists(String node) {
@@ -48,11 +65,24 @@ public record Group(long term, long beat, Set<String> nodes, long waitMillis, lo
 
     /** Whether both rows come from the same change. */
     public boolean isSameChange(Group other) {
-        return term == other.term && nodes.equals(other.nodes);
+        return term == other.term && nodes.equals(other.nodes) && marked == other.marked;
     }
 
     public Group withBeat(long newBeat) {
-        return new Group(term, newBeat, nodes, waitMillis, leaseMillis, toleranceMillis);
+        return new Group(term, newBeat, nodes, waitMillis, leaseMillis, toleranceMillis, marked);
+    }
+
+    public Group withWait(long newWaitMillis) {
+        return new Group(term, beat, nodes, newWaitMillis, leaseMillis, toleranceMillis, marked);
+    }
+
+    public Group withMark() {
+        return new Group(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, true);
+    }
+
+    /** How long a dropped node may still run children after its lease was last renewed. */
+    public long holdMillis() {
+        return leaseMillis + leaseMillis / 3;
     }
 
     /** The same change, marked so that all its nodes learn that the database went back. Earlier releases ignore the mark. */

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The safety rules of the database mode, as pure functions. {@code docs/design/database-cluster.md} says why they
@@ -16,6 +18,8 @@ public class GroupRules {
 
     /** How many incarnations a name has in each term. With terms in epoch seconds, all stay below 2^53. */
     private static final long INCARNATIONS_PER_TERM = 1_000_000;
+
+    private static final int LEASES_OF_SILENCE = 3;
 
     /**
      * Whether the answers to one round of questions renew the lease of a node, although it may not reach the database.
@@ -59,7 +63,7 @@ public class GroupRules {
     public Set<String> applicants(Group row, Collection<Standing> peers) {
         Set<String> applicants = new TreeSet<>();
         for (Standing peer : peers) {
-            if (peer.asks() && peer.row().isSameChange(row)) {
+            if (peer.asks() && peer.row().isSameChange(row) && mayBeListed(peer, row)) {
                 applicants.add(peer.id());
             }
         }
@@ -76,6 +80,44 @@ public class GroupRules {
             return 0;
         }
         return oneIsDead ? row.leaseMillis() : row.toleranceMillis();
+    }
+
+    /** The same for a standby that waits for the rest of the tolerance before it takes children that have a host. */
+    public long leastStillMillis(Group row) {
+        return row.marked() && row.toleranceMillis() != Group.FOREVER
+                ? LEASES_OF_SILENCE * row.leaseMillis()
+                : Group.FOREVER;
+    }
+
+    /**
+     * A marked row has a wait that may be as long as the tolerance, so only its remainder is passed on.
+     *
+     * @param waitsMillis how long its author still waits
+     * @param earlyMillis how long the nodes that it drops can still agree on leases
+     */
+    public Group withRemainingWait(Group next, long waitsMillis, long earlyMillis) {
+        return next.marked() && next.waitMillis() > 0
+                ? next.withWait(Math.max(waitsMillis, earlyMillis + next.holdMillis()))
+                : next;
+    }
+
+    public boolean mayBeListed(Standing node, Group row) {
+        return !row.marked() || node.rows() != Standing.Rows.UNWANTED;
+    }
+
+    /** Whether each listed node has said at least this in the term of the row. */
+    public boolean allSay(Standing.Rows least, Standing self, Collection<Standing> peers) {
+        return Stream.concat(Stream.of(self), peers.stream())
+                .filter(node ->
+                        node.row().isSameChange(self.row()) && node.rows().compareTo(least) >= 0)
+                .map(Standing::id)
+                .collect(Collectors.toSet())
+                .containsAll(self.row().nodes());
+    }
+
+    /** Whether a node may prepare for the mark. A dropped node may still take children through its map. */
+    public boolean mayPrepareMark(Standing self, Collection<Standing> peers, long waitMillis) {
+        return waitMillis == 0 && allSay(Standing.Rows.WANTED, self, peers);
     }
 
     /**
@@ -103,7 +145,7 @@ public class GroupRules {
         long wait = Math.max(drops || waiting ? lease + lease / 3 : 0, waiting ? old.waitMillis() : 0);
         // the clock only helps after a backup of the database was restored
         long term = Math.max(Math.max(old.term(), author.row().term()) + 1, epochMillis / 1_000);
-        return new Group(term, 0, nodes, wait, lease, tolerance);
+        return new Group(term, 0, nodes, wait, lease, tolerance, old.marked());
     }
 
     private static long largest(

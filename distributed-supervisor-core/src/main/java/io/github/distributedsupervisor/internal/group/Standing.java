@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasBeaten whether it has sent a successful beat within its tolerance
  * @param leaseMillis its lease
  * @param toleranceMillis its outage tolerance
+ * @param rows what it says about the mark of the list
  */
 public record Standing(
         String id,
@@ -24,7 +25,34 @@ public record Standing(
         boolean takesChildren,
         boolean hasBeaten,
         long leaseMillis,
-        long toleranceMillis) {
+        long toleranceMillis,
+        Rows rows) {
+
+    /** Sent by ordinal. */
+    public enum Rows {
+        /** It keeps all records in memory. */
+        UNWANTED,
+        WANTED,
+        /** It takes no child in this term any more, and the rows have all that it has taken. */
+        READY
+    }
+
+    /** Of a node that keeps all records in memory. */
+    public Standing(
+            String id,
+            Group row,
+            @Nullable Set<String> proposal,
+            boolean asks,
+            boolean takesChildren,
+            boolean hasBeaten,
+            long leaseMillis,
+            long toleranceMillis) {
+        this(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, Rows.UNWANTED);
+    }
+
+    public Standing with(Rows newRows) {
+        return new Standing(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, newRows);
+    }
 
     /** Whether the node counts this other one, or itself, as listed. A proposal counts from before it is sent. */
     public boolean keeps(String node) {

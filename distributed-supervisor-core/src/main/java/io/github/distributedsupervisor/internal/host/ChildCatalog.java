@@ -3,16 +3,20 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.operations.ChildCounts;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The children that this node counts and lists for operators: those that run here, and those that this node coordinates
@@ -26,6 +30,20 @@ public final class ChildCatalog {
     private volatile Predicate<String> coordinatedHere = name -> false;
 
     private volatile Consumer<String> onRest = name -> {};
+    private volatile Supplier<Optional<SleepingChildren>> sleeping = Optional::empty;
+
+    /** Sets who counts and lists the sleeping children, when the nodes do not. */
+    public void leavesSleepingTo(Supplier<Optional<SleepingChildren>> table) {
+        sleeping = table;
+    }
+
+    private boolean isListed(ChildRecord record) {
+        return record.phase() != Phase.PASSIVE || sleeping.get().isEmpty();
+    }
+
+    private Map<String, Long> sleepingByType() {
+        return sleeping.get().map(SleepingChildren::counts).orElse(Map.of());
+    }
 
     /**
      * Connects the catalog with the coordinator.
@@ -48,7 +66,9 @@ public final class ChildCatalog {
     void left(ChildRecord record) {
         hosted.forget(record.name());
         boolean rests = record.phase() == Phase.QUARANTINED || record.phase() == Phase.PASSIVE;
-        if (rests && coordinatedHere.test(record.name())) { // otherwise its coordinator adds it at the next sweep
+        if (rests
+                && isListed(record)
+                && coordinatedHere.test(record.name())) { // otherwise its coordinator adds it at the next sweep
             elsewhere.note(record.name(), entry(record, ChildDescriptions.statusOf(record)));
             onRest.accept(record.name());
         }
@@ -69,7 +89,7 @@ public final class ChildCatalog {
             Function<ChildRecord, ChildStatus> status) {
         Set<String> seen = new HashSet<>();
         for (ChildRecord record : records) {
-            if (record.live() && unhosted.test(record) && !hosted.has(record.name())) {
+            if (record.live() && isListed(record) && unhosted.test(record) && !hosted.has(record.name())) {
                 seen.add(record.name());
                 elsewhere.note(record.name(), entry(record, status.apply(record)));
             }
@@ -86,11 +106,18 @@ public final class ChildCatalog {
     }
 
     public ChildCounts counts() {
-        return hosted.counts().plus(elsewhere.counts());
+        Map<String, Map<ChildStatus, Long>> inTable = new HashMap<>();
+        sleepingByType().forEach((type, count) -> inTable.put(type, Map.of(ChildStatus.PASSIVE, count)));
+        return hosted.counts().plus(elsewhere.counts()).plus(new ChildCounts(inTable));
     }
 
+    /** Leaves out the sleeping children of the table if the listing has a condition on the names. */
     public long total(Listing listing) {
-        return hosted.total(listing) + (listing.hostedOnly() ? 0 : elsewhere.total(listing));
+        long inTable = sleepingByType().entrySet().stream()
+                .filter(each -> listing.anyName() && listing.fits(each.getKey(), ChildStatus.PASSIVE))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        return hosted.total(listing) + (listing.hostedOnly() ? 0 : elsewhere.total(listing) + inTable);
     }
 
     /** The first matching names in alphabetical order, up to the limit of the listing, with their incarnations. */

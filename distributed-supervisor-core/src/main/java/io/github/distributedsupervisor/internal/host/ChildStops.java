@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
@@ -34,6 +35,7 @@ public final class ChildStops {
     private static final long BUSY_MILLIS = 100;
 
     public final HandOffQueue queue;
+    public final IdleChildren idle;
 
     private final RecordChanges records;
     private final ChildHost host;
@@ -58,6 +60,7 @@ public final class ChildStops {
             HostedChild child = host.find(name);
             return child != null && child.process().isUrgent();
         });
+        this.idle = new IdleChildren(host, records);
         this.lostStates = new LostStates(host.events);
     }
 
@@ -301,21 +304,17 @@ public final class ChildStops {
                         child, () -> writeReleased(child, newSpec, target, stopped.state(), replyTo)));
     }
 
-    /** Puts children to sleep that have been idle for the time in their spec. */
+    /** Puts the idle children to sleep. */
     public void passivateIdle() {
         host.dueRuns.runDue();
-        host.maySleep.values().forEach(child -> {
-            long idleMillis = child.record().spec().passivateMillis();
-            boolean idle = child.is(HostedChild.Stage.RUNNING)
-                    && time.millis() - child.touchedMillis >= idleMillis
-                    && child.mailbox.size() == 0
-                    && !child.process().hasTimers()
-                    && !child.process().awaitsAnswer()
-                    && !host.dueRuns.keepsAwake(child);
-            if (idle) {
-                passivate(child);
-            }
-        });
+        idle.find(time.millis()).forEach(this::passivate);
+    }
+
+    /** The change that gives up a child which was stopped without a lease. */
+    UnaryOperator<ChildRecord> releaseAfterFencing(HostedChild child, byte @Nullable [] state) {
+        UnaryOperator<ChildRecord> released =
+                unlessFinished(child, record -> record.released(null, state, time.epochMillis()));
+        return record -> record.host() == null || record.phase() == Phase.STOPPING ? record : released.apply(record);
     }
 
     private void passivate(HostedChild child) {

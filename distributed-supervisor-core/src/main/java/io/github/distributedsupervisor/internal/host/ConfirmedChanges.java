@@ -117,6 +117,10 @@ final class ConfirmedChanges {
      * the change may be lost.
      */
     private void confirm(Checkpoint where, CompletableFuture<Checkpoint> written) {
+        if (where == Checkpoint.STORED && records.rowsDecide()) {
+            written.complete(where);
+            return;
+        }
         confirmation()
                 .whenCompleteAsync(
                         (confirmed, failure) -> {

@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.DueRun;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.records.BetweenRuns;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
@@ -13,6 +15,7 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Starts the runs of schedules and reminders on this node when they are due, and writes the end of each run into the
  * record. One timer serves all children. Control thread only.
  */
-final class DueRuns {
+public final class DueRuns {
 
     private static final Logger LOG = LoggerFactory.getLogger(DueRuns.class);
     /** A child stays awake when a run is due within this number of sweeps: its coordinator might wake it too late. */
@@ -40,6 +43,7 @@ final class DueRuns {
     private final long awakeMillis;
     private final TreeSet<Alarm> alarms =
             new TreeSet<>(Comparator.comparingLong(Alarm::at).thenComparing(alarm -> alarm.child().name));
+    private volatile Predicate<ChildRecord> announcing = record -> false;
     private Timer.@Nullable Task timer;
     /** When the timer rings, by the monotonic clock. */
     private long timerAt;
@@ -54,6 +58,15 @@ final class DueRuns {
         this.awakeMillis = SWEEPS_AWAKE * sweepMillis;
     }
 
+    /** Sets which children act only in their runs, and begin one only when their row says so. Any thread. */
+    public static void announceRunsOf(ChildHost host, Predicate<ChildRecord> children) {
+        host.dueRuns.announcing = children;
+    }
+
+    private boolean announces(HostedChild child) {
+        return host.writer.records.rowsDecide() && announcing.test(child.record());
+    }
+
     /** Sets the alarm for the next run. Called when a child begins to handle messages and when its runs change. */
     void setAlarm(HostedChild child) {
         setAlarm(child, 0);
@@ -62,6 +75,9 @@ final class DueRuns {
     private void setAlarm(HostedChild child, long earliest) {
         forget(child);
         boolean ready = child.is(HostedChild.Stage.RUNNING) && child.inRun != child.process();
+        if (ready && announces(child) && !BetweenRuns.is(child.record())) {
+            host.change(child, BetweenRuns::begin, () -> {});
+        }
         PlannedRun first = ready ? RunPlanner.first(child.record().spec()) : null;
         if (first != null) {
             child.alarm = new Alarm(Math.max(first.next(), earliest), child);
@@ -133,7 +149,24 @@ final class DueRuns {
                     child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
             child.inRun = child.process();
             child.touchedMillis = time.millis();
-            child.process().run(new GivenRun(this, child, child.process(), run));
+            begin(new GivenRun(this, child, child.process(), run));
+        }
+    }
+
+    private void begin(GivenRun given) {
+        HostedChild child = given.child();
+        if (!announces(child)) {
+            given.process().run(given);
+        } else if (host.writer.records.whyNothingStarts() != null) {
+            given.notDone();
+        } else {
+            host.change(child, BetweenRuns::end, () -> {
+                if (child.stored) {
+                    given.process().run(given);
+                } else {
+                    given.notDone();
+                }
+            });
         }
     }
 
@@ -208,7 +241,8 @@ final class DueRuns {
             StoredSpec changed = change.apply(record.spec());
             return changed.equals(record.spec()) ? record : record.withSpec(changed);
         };
-        host.change(child, child.endOfRun, () -> {
+        UnaryOperator<ChildRecord> end = child.endOfRun;
+        host.change(child, announces(child) ? record -> BetweenRuns.begin(end.apply(record)) : end, () -> {
             child.inRun = null;
             child.endOfRun = UnaryOperator.identity();
             setAlarm(child);

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.ArrayList;
@@ -11,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops children of this node without changing their records: one child that was replaced, or all children because they
+ * Stops children that this node may not own any more: one child that was replaced, or all children because they
  * may run on other nodes. Control thread only.
  */
 public final class Fencing {
@@ -21,6 +23,7 @@ public final class Fencing {
     /** Receives the states of the stopped children. Null while children may run here. */
     private @Nullable BiConsumer<ChildRecord, byte[]> keep;
 
+    private volatile Consumer<String> saved = name -> {};
     private volatile Consumer<String> replacedLeft = name -> {};
 
     Fencing(ChildHost host, ControlThread threads) {
@@ -34,7 +37,7 @@ public final class Fencing {
     }
 
     /**
-     * Stops all children of this node, because they may run on other nodes. Does not change their records.
+     * Stops all children of this node, because they may run on other nodes. Changes their records only if the rows decide.
      *
      * @param newKeep receives the states of the children
      * @return completes when all children have stopped
@@ -45,6 +48,7 @@ public final class Fencing {
         for (HostedChild child : host.all()) {
             if (child.is(HostedChild.Stage.BACKING_OFF)) {
                 host.forget(child, null);
+                release(child, null);
             } else if (!child.leaving()) {
                 stops.add(stop(child, StopReason.FENCED, newKeep));
             } else if (!child.abandoned() && !child.process().giveUpStop()) {
@@ -93,26 +97,51 @@ public final class Fencing {
                                 host.forget(child, null);
                                 if (reason == StopReason.SUPERSEDED) {
                                     replacedLeft.accept(child.name);
+                                } else if (stopped != null) {
+                                    release(child, stopped.state());
                                 }
                             });
                         },
                         threads.control());
     }
 
+    /** A row accepts the last change of a dropped host. The other nodes then get its state, and need not wait. */
+    private void release(HostedChild child, byte @Nullable [] state) {
+        if (host.writer.records.rowsDecide()
+                && child.record().spec().restart() != Restart.TEMPORARY
+                && child.supersede()) {
+            host.change(child, host.stops.releaseAfterFencing(child, state), () -> {
+                if (child.stored) {
+                    saved.accept(child.name);
+                }
+            });
+        }
+    }
+
+    /** Sets who hears that the last state of a fenced child is in its row. */
+    void onSaved(Consumer<String> listener) {
+        saved = listener;
+    }
+
     /** Also for a child that is about to leave this node. It may still run, until its record is written. */
-    private CompletableFuture<?> endProcess(
+    private CompletableFuture<RunningChild.Stopped> endProcess(
             HostedChild child, StopReason reason, BiConsumer<ChildRecord, byte[]> keeper) {
         child.mailbox.seal(null);
         child.process().giveUpCheckpoint();
         return child.process()
                 .stop(reason, reason == StopReason.FENCED, child.record().spec().shutdown(), null)
-                .thenAcceptAsync(
+                .thenApplyAsync(
                         stopped -> {
                             host.abandoned.report(child, stopped);
                             byte[] state = stopped.state();
-                            if (state != null) {
+                            // a caller may repeat what a durable child has not confirmed, so its state must not be
+                            // merged
+                            if (state != null
+                                    && !(host.writer.records.rowsDecide()
+                                            && child.process().isDurable())) {
                                 keeper.accept(child.record(), state);
                             }
+                            return stopped;
                         },
                         threads.control());
     }

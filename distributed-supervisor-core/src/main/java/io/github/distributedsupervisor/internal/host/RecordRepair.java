@@ -33,6 +33,9 @@ public final class RecordRepair {
 
     /** Writes the record of a child of this node again, unless a newer instance exists. */
     public void rewriteRecord(String name, long incarnation) {
+        if (asksRow(name)) {
+            return;
+        }
         HostedChild child = host.find(name);
         if (child == null || !child.settled() || child.record().incarnation() != incarnation) {
             return;
@@ -69,6 +72,9 @@ public final class RecordRepair {
      * Stops the child if the record is that of another instance.
      */
     public void continueAs(ChildRecord record) {
+        if (asksRow(record.name())) {
+            return;
+        }
         HostedChild child = host.find(record.name());
         if (child == null || !child.settled() || child.record().incarnation() >= record.incarnation()) {
             return;
@@ -80,9 +86,30 @@ public final class RecordRepair {
 
     /** Stops a child of this node whose record names another instance. */
     public void stopObsolete(String name, long incarnation) {
+        if (asksRow(name)) {
+            return;
+        }
         HostedChild child = host.find(name);
         if (child != null && child.settled() && child.record().incarnation() == incarnation) {
             host.fencing.stopSilently(child);
         }
+    }
+
+    /** If the rows decide, a difference in the map is only a reason to ask them. Returns whether they do. */
+    private boolean asksRow(String name) {
+        HostedChild child = host.find(name);
+        if (child == null || !context.records().rowsDecide()) {
+            return false;
+        }
+        var unused = context.records()
+                .isReplaced(child.record())
+                .thenAcceptAsync(
+                        replaced -> {
+                            if (replaced && child.settled()) {
+                                host.fencing.stopSilently(child);
+                            }
+                        },
+                        context.threads().control());
+        return true;
     }
 }

@@ -19,7 +19,7 @@ final class RecordWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
 
     private final ChildHost host;
-    private final RecordChanges records;
+    final RecordChanges records;
     private final ControlThread threads;
 
     RecordWriter(ChildHost host, RecordChanges records, ControlThread threads) {
@@ -49,7 +49,7 @@ final class RecordWriter {
             child.turnIsOver();
             return;
         }
-        records.compareAndSet(expected, changed)
+        records.save(expected, changed)
                 .whenCompleteAsync(
                         (outcome, failure) -> {
                             ChildRecord current = outcome == null ? null : outcome.current();

@@ -64,6 +64,7 @@ public final class UnsavedStates {
     public UnsavedStates(NodeContext context, ChildHost host) {
         this.context = context;
         this.host = host;
+        host.fencing.onSaved(this::forget);
     }
 
     public void keep(ChildRecord record, byte[] state) {

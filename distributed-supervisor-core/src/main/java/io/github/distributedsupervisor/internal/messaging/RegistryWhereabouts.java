@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
         boolean wasCutOff = cutOff.getAsBoolean();
-        return records.read(name)
+        return records.hint(name)
                 .thenComposeAsync(
                         record -> record == null && (wasCutOff || cutOff.getAsBoolean())
                                 // this node has lost contact with the others, so the record may exist there; the
@@ -71,8 +72,10 @@ public final class RegistryWhereabouts implements Whereabouts {
     private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record) {
         if (record == null || !record.live()) {
             // only the coordinator knows whether a record is still in the store, or was removed from the map
-            boolean uncertain = record == null && directory.coordinatorOf(name) != null;
-            String shortage = uncertain ? directory.shortage() : null;
+            boolean uncertain = record == null
+                    && (directory.coordinatorOf(name) != null
+                            || records.sleeping().isPresent());
+            String shortage = uncertain && !records.mayTakeAtOnce(null) ? directory.shortage() : null;
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
@@ -149,11 +152,21 @@ public final class RegistryWhereabouts implements Whereabouts {
                             }
                             case NONE -> Found.NOTHING;
                             default ->
-                                Found.refused((types.startsOnDemand(name)
-                                                ? "did not start with its first message: "
-                                                : "cannot be found: ")
-                                        + reply.text());
+                                isOutage(reply)
+                                        ? Found.delayed(String.valueOf(reply.text()))
+                                        : Found.refused((types.startsOnDemand(name)
+                                                        ? "did not start with its first message: "
+                                                        : "cannot be found: ")
+                                                + reply.text());
                         },
                         Runnable::run);
+    }
+
+    /** A message waits for the database as it waits for a node. */
+    private boolean isOutage(NodeReply reply) {
+        ChildFailure failure = reply.failure();
+        return failure != null
+                && failure.type().equals(RecordStoreException.class.getName())
+                && records.sleeping().isPresent();
     }
 }

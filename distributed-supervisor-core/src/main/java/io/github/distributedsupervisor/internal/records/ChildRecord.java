@@ -160,7 +160,10 @@ public record ChildRecord(
     public long dueAt() {
         return spec.paused() || spec.notes().suspended()
                 ? Long.MAX_VALUE
-                : spec.runs().stream().mapToLong(StoredSpec.PlannedRun::next).min().orElse(Long.MAX_VALUE);
+                : spec.runs().stream()
+                        .mapToLong(StoredSpec.PlannedRun::next)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
     }
 
     public boolean hostedBy(String member) {
@@ -425,7 +428,7 @@ public record ChildRecord(
         return numbered(newRevision, changeId, incarnation);
     }
 
-    ChildRecord numbered(long newRevision, UUID newChangeId, long newIncarnation) {
+    public ChildRecord numbered(long newRevision, UUID newChangeId, long newIncarnation) {
         return new ChildRecord(
                 spec,
                 newRevision,
@@ -441,7 +444,7 @@ public record ChildRecord(
                 changedAt);
     }
 
-    private ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
+    ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
         return new ChildRecord(
                 spec,
                 revision,

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -30,5 +31,25 @@ public interface RecordChanges {
     /** Whether there is a store. */
     default boolean isStored() {
         return false;
+    }
+
+    /** Like {@link #compareAndSet}, for a child of this node, one change after the other. */
+    default CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
+        return compareAndSet(expected, update);
+    }
+
+    /** Whether the rows own the children. A stored change then needs no other confirmation, and the map proves nothing. */
+    default boolean rowsDecide() {
+        return false;
+    }
+
+    /** Why a child that stops now could not start again; null when it could. */
+    default @Nullable String whyNothingStarts() {
+        return null;
+    }
+
+    /** Empty when the map has the sleeping children too. */
+    default Optional<SleepingChildren> sleeping() {
+        return Optional.empty();
     }
 }

@@ -43,6 +43,19 @@ public final class RecordMerge {
         return smallerIsNewer ? keep(merging, existing) : keep(existing, merging);
     }
 
+    /** Merges two entries of a child that its row owns. They are only hints, so nothing is renumbered. */
+    public static ChildRecord ofHints(@Nullable ChildRecord existing, ChildRecord merging) {
+        return existing == null
+                        || (merging.incarnation() >= existing.incarnation() && merging.revision() > existing.revision())
+                ? merging
+                : existing;
+    }
+
+    /** Whether a merge has given the record its numbers. */
+    public static boolean hasRenumbered(ChildRecord record) {
+        return record.changeId().getLeastSignificantBits() == record.incarnation();
+    }
+
     private static ChildRecord ofOneChild(ChildRecord existing, ChildRecord merging, boolean quorum) {
         boolean merges = merging.live() && merging.phase() != Phase.STOPPING;
         if (!existing.live()) {

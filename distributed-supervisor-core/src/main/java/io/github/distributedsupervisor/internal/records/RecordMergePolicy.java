@@ -19,6 +19,9 @@ public final class RecordMergePolicy
 
     private static final String QUORUM = "distributed-supervisor.quorum";
 
+    /** Present in the context of a member when the rows own the children. */
+    static final String HINTS = "distributed-supervisor.hints";
+
     private transient @Nullable HazelcastInstance hazelcast;
 
     /** Called by Hazelcast. */
@@ -48,6 +51,9 @@ public final class RecordMergePolicy
                     : existing.getRawValue(); // unchanged, so that the merge of the other records continues
         }
         RegistryMap.changed(hazelcast, smaller.name());
+        if (hazelcast != null && hazelcast.getUserContext().containsKey(HINTS)) {
+            return new RecordValue(RecordMerge.ofHints(larger, smaller));
+        }
         boolean quorum = hazelcast != null && hazelcast.getUserContext().containsKey(QUORUM);
         return new RecordValue(RecordMerge.merge(larger, smaller, quorum));
     }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Records extends RecordChanges {
 
+    /** How long the record of a removed child is kept. */
+    long TOMBSTONE_MILLIS = 3_600_000;
+
     /**
      * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is
      * the member that has the partition of the record.
@@ -35,6 +38,21 @@ public interface Records extends RecordChanges {
 
     /** Reads a record. Repeats a failed read until it succeeds or the supervisor stops. */
     CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name);
+
+    /** Reads enough to send a message. After null, only the coordinator knows whether the child exists. */
+    default CompletableFuture<@Nullable ChildRecord> hint(String name) {
+        return read(name);
+    }
+
+    /** Whether this record, or a new one for null, may be changed although a lost node may still run children. */
+    default boolean mayTakeAtOnce(@Nullable ChildRecord record) {
+        return false;
+    }
+
+    /** If {@linkplain #rowsDecide the rows decide}: whether a child of this node was taken. Also corrects its entry. */
+    default CompletableFuture<Boolean> isReplaced(ChildRecord own) {
+        return CompletableFuture.completedFuture(false);
+    }
 
     List<ChildRecord> inPartitions(Set<Object> partitionKeys);
 

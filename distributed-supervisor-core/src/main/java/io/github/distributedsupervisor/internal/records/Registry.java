@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
@@ -133,6 +134,19 @@ public final class Registry {
     /** Whether a change has failed because the member that should keep the record does not have this library. */
     public static boolean isOfForeignMember(Throwable failure) {
         return RegistrySerialization.isOfForeignMember(failure);
+    }
+
+    /** Sets whether the entries are only hints in the next merge of a split cluster. */
+    public void mergesHints(boolean hints) {
+        hazelcast.getUserContext().compute(RecordMergePolicy.HINTS, (key, before) -> hints ? key : null);
+    }
+
+    /** About how many bytes of this member's heap the records and their backups take. May block. */
+    public long heapBytes(int moreForEach) {
+        LocalMapStats statistics = map.getLocalMapStats();
+        return statistics.getOwnedEntryMemoryCost()
+                + statistics.getBackupEntryMemoryCost()
+                + moreForEach * statistics.getOwnedEntryCount();
     }
 
     public int partitionOf(Object key) {

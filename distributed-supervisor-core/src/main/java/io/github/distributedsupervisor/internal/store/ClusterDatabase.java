@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,4 +25,7 @@ public interface ClusterDatabase extends ChildStore {
     /** Where a node locks the file that tells a later process of this machine that it has died; null for nowhere. */
     @Nullable
     Path lockDirectory();
+
+    /** The rows as the owners of the children, for the node with this id; empty when all records are to stay in memory. */
+    Optional<RowTable> rowsFor(String node);
 }

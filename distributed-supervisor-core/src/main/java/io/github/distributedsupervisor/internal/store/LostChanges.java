@@ -38,6 +38,7 @@ final class LostChanges {
 
     private final String node;
     private final Time time;
+    private final boolean holdsAll;
     private final Consumer<String> listener;
 
     /** By name, in the order of their last saves. */
@@ -58,7 +59,9 @@ final class LostChanges {
 
     private record Loss(String problem, long millis) {}
 
-    LostChanges(String node, Time time, Consumer<String> listener) {
+    /** @param holdsAll whether the nodes have the records of all children in memory */
+    LostChanges(String node, Time time, Consumer<String> listener, boolean holdsAll) {
+        this.holdsAll = holdsAll;
         this.node = node;
         this.time = time;
         this.listener = listener;
@@ -117,11 +120,17 @@ final class LostChanges {
         }
         String problem = "the database went back in time, as node " + node + " noticed at "
                 + Instant.ofEpochMilli(time.epochMillis()) + ": " + evidence
-                + ". The nodes write back the records that they hold. To return to a backup, stop all nodes before you"
+                + ". The nodes write back the records that they hold. "
+                + (holdsAll ? "" : "Children that were asleep or terminated are now as the database has them. ")
+                + "To return to a backup, stop all nodes before you"
                 + " restore it. If the database has failed over, use synchronous replication";
         last = new Loss(problem, time.millis());
         LOG.error("{}", problem);
         listener.accept(problem);
+    }
+
+    synchronized boolean isRecent() {
+        return needsWriteBack() || (last != null && time.millis() - last.millis() < STATUS_MILLIS);
     }
 
     synchronized long count() {

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.store;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Instant;
@@ -18,9 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the valid record of each child in the map. Each change is made there first, and the store follows, if there is one. */
 @SuppressWarnings("FutureReturnValueIgnored") // a save that nobody waits for is repeated until it succeeds
-public class MapRecords implements Records {
+public class MapRecords extends RecordsInMap {
 
-    private final Registry map;
     private final @Nullable StoreSync sync;
     private final @Nullable StoreWrites writes;
     private final Executor executor;
@@ -32,7 +30,7 @@ public class MapRecords implements Records {
      * @param executor completes futures
      */
     public MapRecords(Registry map, @Nullable StoreSync sync, Executor executor) {
-        this.map = map;
+        super(map);
         this.sync = sync;
         this.writes = sync == null ? null : sync.writes();
         this.executor = executor;
@@ -56,26 +54,6 @@ public class MapRecords implements Records {
     @Override
     public List<ChildRecord> named(Set<String> names) {
         return map.named(names);
-    }
-
-    @Override
-    public List<ChildRecord> suspects() {
-        return map.suspects();
-    }
-
-    @Override
-    public @Nullable Set<String> takeChanged() {
-        return map.takeChanged();
-    }
-
-    @Override
-    public void memberLeft() {
-        map.memberLeft();
-    }
-
-    @Override
-    public boolean losesRecordsWith(int lostBackups) {
-        return !isStored() && map.losesRecordsWith(lostBackups);
     }
 
     @Override
@@ -201,10 +179,7 @@ public class MapRecords implements Records {
         if (writes == null) {
             return CompletableFuture.failedFuture(new IllegalStateException("no store"));
         }
-        CompletableFuture<WriteResult> result = writes.save(record, wait);
-        CompletableFuture<Boolean> saved = result.thenApplyAsync(WriteResult.SAVED::equals, Runnable::run);
-        saved.thenRunAsync(() -> result.complete(WriteResult.UNKNOWN), Runnable::run); // if the caller gives up
-        return saved;
+        return writes.isSaved(record, wait);
     }
 
     @Override

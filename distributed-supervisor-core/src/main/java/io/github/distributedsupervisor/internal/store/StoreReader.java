@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,11 @@ final class StoreReader {
                 store -> store instanceof BatchStore rows
                         ? rows.versions()
                         : store.names().stream().collect(Collectors.toMap(name -> name, name -> UNKNOWN)));
+    }
+
+    /** The versions of some rows of a {@link BatchStore}. */
+    Map<String, BatchStore.Version> versions(Collection<String> names) {
+        return read(LOAD_MILLIS, store -> ((BatchStore) store).versions(names));
     }
 
     /**
@@ -108,7 +114,7 @@ final class StoreReader {
     }
 
     /** Waits for an answer. The calls have shorter time limits, but their timers stop when the supervisor closes. */
-    private <T> T await(CompletableFuture<T> answer) {
+    <T> T await(CompletableFuture<T> answer) {
         try {
             return answer.get(2 * NAMES_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -121,7 +127,7 @@ final class StoreReader {
         }
     }
 
-    private static ChildRecord parse(String name, byte @Nullable [] content) {
+    static ChildRecord parse(String name, byte @Nullable [] content) {
         try {
             ChildRecord record = RecordFormat.fromBytes(content == null ? new byte[0] : content);
             return record.name().equals(name)

@@ -37,6 +37,7 @@ public class StoreSync {
 
     private static final int LOADED_AT_ONCE = 100;
     private static final int COMPARED_AT_ONCE = 5_000;
+    private static final int PARTITIONS_AT_ONCE = 16;
     private static final int MOST_RELOADED = 500;
     private static final long PUT_SECONDS = 60;
 
@@ -228,7 +229,7 @@ public class StoreSync {
         return copied;
     }
 
-    private static <T> @Nullable T await(CompletableFuture<T> change) throws Exception {
+    static <T> @Nullable T await(CompletableFuture<T> change) throws Exception {
         try {
             return change.get(PUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -263,6 +264,32 @@ public class StoreSync {
     /** Reports that the database has lost confirmed changes, and what shows it. */
     public void wentBack(String evidence) {
         writes.losses().found(evidence);
+    }
+
+    /** Like a comparison by {@link Rule#LATER_WINS}, but loads no record that the map does not have. */
+    public void compareEntries(Collection<Object> partitionKeys) throws Exception {
+        StoreReader reader = writes.reader();
+        for (List<Object> keys : Rows.split(List.copyOf(partitionKeys), PARTITIONS_AT_ONCE)) {
+            for (List<ChildRecord> entries : Rows.split(map.inPartitions(new HashSet<>(keys)), Rows.PAGE)) {
+                Map<String, Version> rows =
+                        reader.versions(entries.stream().map(ChildRecord::name).toList());
+                List<String> different = new ArrayList<>();
+                for (ChildRecord entry : entries) {
+                    Version row = rows.get(entry.name());
+                    if (isSaved(Rule.LATER_WINS, entry, row)) {
+                        save(entry);
+                    } else if (row != null && isLoaded(Rule.LATER_WINS, entry, row)) {
+                        different.add(entry.name());
+                    }
+                }
+                load(reader, different, stored -> merge(null, stored));
+            }
+        }
+    }
+
+    /** Completes when the store has decided about all records that wait for it now. */
+    public CompletableFuture<?> flush() {
+        return writes.flush();
     }
 
     /** Forgets the changes that the store does not have, because other nodes have taken over the children. */

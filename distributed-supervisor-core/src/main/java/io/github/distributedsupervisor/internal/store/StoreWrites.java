@@ -51,26 +51,26 @@ final class StoreWrites {
     private final String node;
     private final Time time;
     private final Timer timer;
-    private final StoreCalls calls;
-    private final StoreProbe probe;
+    final StoreCalls calls;
+    final StoreProbe probe;
     private final UnsavedRecords unsaved;
     private final LostChanges losses;
-    private final Function<String, @Nullable ChildRecord> map;
+    private final @Nullable Function<String, @Nullable ChildRecord> map;
 
     /**
      * Calls nothing yet.
      *
-     * @param map reads the whole record of a name when an outline is to be saved; blocks
+     * @param map reads the whole record of a name when an outline is to be saved; blocks. Null when the rows own the children
      * @param node this node, for log and error messages
      */
-    StoreWrites(StoreSync.Setup setup, Function<String, @Nullable ChildRecord> map, String node) {
+    StoreWrites(StoreSync.Setup setup, @Nullable Function<String, @Nullable ChildRecord> map, String node) {
         this.store = setup.store();
         this.map = map;
         this.node = node;
         this.time = setup.time();
         this.timer = setup.timer();
         this.calls = new StoreCalls(store, setup.threads(), timer);
-        this.losses = new LostChanges(node, time, setup.onWentBack());
+        this.losses = new LostChanges(node, time, setup.onWentBack(), map != null);
         this.unsaved = store instanceof BatchStore rows
                 ? new UnsavedRecords(time, rows.savesTogether(), rows.concurrentWrites())
                 : new UnsavedRecords(time, false, BatchStore.CONCURRENT_WRITES);
@@ -116,6 +116,25 @@ final class StoreWrites {
             limitAttempt(waiter);
         }
         return waiter.result();
+    }
+
+    /** Like {@link #save}. A caller that gives up completes the future. */
+    CompletableFuture<Boolean> isSaved(ChildRecord record, Wait wait) {
+        CompletableFuture<WriteResult> result = save(record, wait);
+        CompletableFuture<Boolean> saved = result.thenApplyAsync(WriteResult.SAVED::equals, Runnable::run);
+        saved.thenRunAsync(() -> result.complete(WriteResult.UNKNOWN), Runnable::run);
+        return saved;
+    }
+
+    /** Completes when the records that wait now are decided. */
+    CompletableFuture<?> flush() {
+        return CompletableFuture.allOf(unsaved.records().stream()
+                .map(record -> save(record, Wait.UNTIL_DECIDED))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    boolean isWaiting(String name) {
+        return unsaved.has(name);
     }
 
     private void limitAttempt(Waiter waiter) {
@@ -193,7 +212,7 @@ final class StoreWrites {
         if (first.record == null) {
             return List.of(deleteRow(first.name));
         }
-        if (records.size() > 1 || !first.needsMap) {
+        if (records.size() > 1 || !first.needsMap || map == null) {
             return saveRows(records.stream()
                     .map(taken -> Objects.requireNonNull(taken.record))
                     .toList());
@@ -352,7 +371,7 @@ final class StoreWrites {
                 outage == null ? unsaved.oldestRefusal() : LogText.explain(outage.cause())));
     }
 
-    private static StoredChild describe(ChildRecord record) {
+    static StoredChild describe(ChildRecord record) {
         return new StoredChild(
                 record.name(),
                 record.spec().type(),

@@ -339,6 +339,17 @@ final class UnsavedRecords {
         }
     }
 
+    synchronized boolean has(String name) {
+        return unsaved.containsKey(name);
+    }
+
+    synchronized List<ChildRecord> records() {
+        return unsaved.values().stream()
+                .map(entry -> entry.record)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     synchronized int size() {
         return unsaved.size();
     }

@@ -55,6 +55,14 @@ public record Announcement(
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
+        return with(Electorate.NONE, standing);
+    }
+
+    Announcement with(Standing newStanding) {
+        return with(electorate, newStanding);
+    }
+
+    private Announcement with(Electorate newElectorate, @Nullable Standing newStanding) {
         return new Announcement(
                 node,
                 name,
@@ -62,11 +70,11 @@ public record Announcement(
                 children,
                 settings,
                 version,
-                Electorate.NONE,
+                newElectorate,
                 types,
                 time,
                 format,
-                standing,
+                newStanding,
                 readsBatches);
     }
 }

@@ -135,6 +135,10 @@ final class WireFormat {
         }
         if (announcement.readsBatches()) {
             out.writeBoolean(true);
+            Standing standing = announcement.standing();
+            if (standing != null && standing.rows() != Standing.Rows.UNWANTED) {
+                out.writeByte(standing.rows().ordinal());
+            }
         }
     }
 
@@ -163,10 +167,10 @@ final class WireFormat {
                 ? null
                 : new Standing(
                         id,
-                        new Group(
+                        Group.of(
                                 in.readLong(),
                                 in.readLong(),
-                                Group.nodesOf(Objects.requireNonNull(in.readString())),
+                                Objects.requireNonNull(in.readString()),
                                 in.readLong(),
                                 in.readLong(),
                                 in.readLong()),
@@ -190,7 +194,7 @@ final class WireFormat {
     }
 
     private static Announcement readAnnouncement(BufferObjectDataInput in, int end) throws IOException {
-        return new Announcement(
+        Announcement read = new Announcement(
                 Objects.requireNonNull(in.readString()),
                 Objects.requireNonNull(in.readString()),
                 NodeState.values()[in.readByte()],
@@ -203,5 +207,9 @@ final class WireFormat {
                 in.position() < end ? in.readInt() : 0,
                 in.position() < end ? readStanding(in) : null,
                 in.position() < end && in.readBoolean());
+        Standing standing = read.standing();
+        return standing != null && in.position() < end
+                ? read.with(standing.with(Standing.Rows.values()[in.readByte()]))
+                : read;
     }
 }

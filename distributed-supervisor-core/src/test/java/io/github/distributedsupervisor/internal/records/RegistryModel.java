@@ -73,6 +73,12 @@ public final class RegistryModel {
         return merged;
     }
 
+    /** The same when the rows own the children. */
+    public ChildRecord mergeHint(ChildRecord merging) {
+        records.put(merging.name(), new RecordValue(RecordMerge.ofHints(read(merging.name()), merging)));
+        return read(merging.name());
+    }
+
     /** A map entry. Setting its value to null removes it. */
     record MapEntry(Map<String, RecordValue> map, String name) implements Map.Entry<String, RecordValue> {
         @Override

@@ -135,7 +135,7 @@ final class Referee {
 
     void confirmed(SimulatedProcess process, long state, Checkpoint where) {
         simulation.trace(process, "has a checkpoint:", state, where);
-        if (simulation.mode == Mode.DATABASE && where == Checkpoint.STORED) {
+        if (simulation.mode.hasDatabase() && where == Checkpoint.STORED) {
             storedCheckpoints.merge(process.madeBy(), state, Math::max);
         }
         checkpoints.merge(process.madeBy(), state, Math::max);
@@ -184,14 +184,14 @@ final class Referee {
                 later > 0 || (last.process() != process && (crashed || cutOff)),
                 () -> "a run came twice: " + process + " for " + scheduledFor + " after " + last);
         check(
-                later <= PERIOD || last.firedAt() - last.scheduledFor() > LATE,
+                later <= process.period() || last.firedAt() - last.scheduledFor() > LATE,
                 () -> "a run was lost: " + process + " for " + scheduledFor + " after " + last);
     }
 
     private void checkAlone(SimulatedProcess process, List<SimulatedProcess> others) {
         for (SimulatedProcess other : others) {
             check(
-                    other == process || !other.mayAct() || hasTwoSides(),
+                    other == process || !other.mayAct() || other.isBetweenRuns() || hasTwoSides(),
                     () -> "two instances run: " + other + " and " + process);
         }
     }
@@ -292,7 +292,8 @@ final class Referee {
         long children = 0;
         for (String name : simulation.names) {
             SimulatedNode owner = cluster.owner(Simulation.partitionOf(name));
-            ChildRecord record = owner.store().read(name);
+            ChildRecord entry = owner.store().read(name);
+            ChildRecord record = simulation.mode == Mode.ROWS ? simulation.database.recordOf(name) : entry;
             List<SimulatedProcess> running = alive.getOrDefault(name, List.of());
             boolean live = record != null && record.live();
             String problem = live
@@ -301,12 +302,31 @@ final class Referee {
             if (problem != null) {
                 return problem + ": " + name + ", " + running + ", " + record;
             }
+            if (simulation.mode == Mode.ROWS && (problem = problemOfRow(record, entry, owner)) != null) {
+                return problem + ": " + record + ", " + entry;
+            }
             children += live ? 1 : 0;
         }
         long counted = cluster.members().stream()
                 .mapToLong(node -> node.host().catalog().counts().total())
                 .sum();
         return counted == children ? null : "the nodes count wrongly: " + counted + " of " + children + " children";
+    }
+
+    private @Nullable String problemOfRow(@Nullable ChildRecord row, @Nullable ChildRecord entry, SimulatedNode owner) {
+        if (!simulation.database.row().marked()) {
+            return "the list has no mark";
+        }
+        if (row == null || !row.live()) {
+            return entry == null ? null : "removed, but in memory";
+        }
+        if (row.phase() != Phase.PASSIVE) {
+            return entry != null && entry.incarnation() == row.incarnation() ? null : "the map does not tell the host";
+        }
+        if (row.dueAt() < owner.time().epochMillis()) {
+            return "sleeps through its run";
+        }
+        return entry != null && row.dueAt() == Long.MAX_VALUE ? "sleeps in memory" : null;
     }
 
     /** Whether a child may have killed a node. */
@@ -379,7 +399,7 @@ final class Referee {
         Run last = runs.get(process.madeBy());
         boolean recent = last != null && process.node().time().epochMillis() - last.scheduledFor() < LONGEST_DELAY;
         // the next run was planned by another clock, and this one has not passed it yet
-        boolean early = hasSlowerClock(process.node())
+        boolean early = (hasSlowerClock(process.node()) || process.period() > PERIOD)
                 && record.spec().runs().stream()
                         .allMatch(run -> process.node().time().epochMillis() - run.next() < LONGEST_DELAY);
         return recent || early || record.spec().runs().isEmpty() ? null : "its schedule stands still";
@@ -393,7 +413,7 @@ final class Referee {
 
     /** A node that becomes active after all others have gone keeps its own time. */
     private boolean hasSlowerClock(SimulatedNode node) {
-        return simulation.mode == Mode.DATABASE
+        return simulation.mode.hasDatabase()
                 && simulation.nodes().stream()
                         .anyMatch(other ->
                                 other.time().epochMillis() - node.time().epochMillis() > PERIOD);

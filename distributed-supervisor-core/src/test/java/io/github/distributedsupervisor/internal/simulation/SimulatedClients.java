@@ -38,6 +38,20 @@ final class SimulatedClients {
     static final String POISON = "child-4";
 
     private static final String SLEEPER = "child-6";
+
+    // where the rows own the children
+    static final String DURABLE = "child-0";
+
+    /** Durable too. It sleeps soon after each start, and has a rare schedule. */
+    static final String ENTITY = "child-1";
+
+    /** Acts only in its runs. */
+    static final String ANNOUNCING = "child-2";
+
+    /** Sleeps soon after each start, without being durable. */
+    static final String NAPPER = "child-5";
+
+    static final long RARELY = 17_000;
     /** A temporary child, which ends when its work is done. */
     static final String JOB = "child-7";
 
@@ -86,6 +100,10 @@ final class SimulatedClients {
         }
         for (int i = 0; i < 12; i++) { // callers ask for children of lost nodes in the same way
             String name = "child-" + simulation.random.nextInt(6);
+            simulation.after(simulation.between(3_000, until), () -> wake(name));
+        }
+        for (int i = 0; simulation.mode == Mode.ROWS && i < 16; i++) {
+            String name = i % 2 == 0 ? ENTITY : NAPPER;
             simulation.after(simulation.between(3_000, until), () -> wake(name));
         }
         startAndTerminate(IN_TURN, simulation.fewChanges ? 0 : until);
@@ -179,6 +197,9 @@ final class SimulatedClients {
         UUID id = new UUID(simulation.random.nextLong(), simulation.random.nextLong());
         boolean orGet = name.equals(IN_TURN);
         boolean stays = !name.equals(SLEEPER) && restart == Restart.PERMANENT;
+        boolean naps = simulation.mode == Mode.ROWS && (name.equals(ENTITY) || name.equals(NAPPER));
+        PlannedRun beat =
+                naps ? new PlannedRun("beat", Duration.ofMillis(RARELY).toString(), Missed.ONCE, 0, null) : BEAT;
         StoredSpec spec = new StoredSpec(
                 TYPE,
                 name,
@@ -187,9 +208,9 @@ final class SimulatedClients {
                 Shutdown.infinity(),
                 name.equals(FRAGILE) ? new RestartIntensity(1, Duration.ofMinutes(1)) : OFTEN,
                 null,
-                name.equals(SLEEPER) ? ASLEEP_AFTER : 0,
+                name.equals(SLEEPER) ? ASLEEP_AFTER : naps ? 200 : 0,
                 Set.of(),
-                stays && !orGet && !simulation.idle && isBusy(name) ? List.of(BEAT) : List.of(),
+                stays && !orGet && !simulation.idle && isBusy(name) ? List.of(beat) : List.of(),
                 false);
         request(new ChildRequest.Start(spec, id), name, simulation.now() + PATIENCE, status -> {
             if (stays && (status == Status.OK || (orGet && status == Status.TAKEN))) {

@@ -206,13 +206,15 @@ final class SimulatedCluster {
                 simulation.referee.hasLost(partition);
                 continue;
             }
-            ChildRecord merged = owner.store()
-                    .merge(
-                            record,
-                            simulation.uses(Mitigation.MERGED_INCARNATION),
-                            simulation.uses(Mitigation.MERGED_TOMBSTONES),
-                            simulation.uses(Mitigation.MERGED_START),
-                            simulation.uses(Mitigation.MERGED_NEWEST) && simulation.mode != Mode.NO_QUORUM);
+            ChildRecord merged = owner.records().sleeping().isPresent()
+                    ? owner.store().mergeHint(record)
+                    : owner.store()
+                            .merge(
+                                    record,
+                                    simulation.uses(Mitigation.MERGED_INCARNATION),
+                                    simulation.uses(Mitigation.MERGED_TOMBSTONES),
+                                    simulation.uses(Mitigation.MERGED_START),
+                                    simulation.uses(Mitigation.MERGED_NEWEST) && simulation.mode != Mode.NO_QUORUM);
             RegistryMap.changed(owner.hazelcast().instance(), record.name());
             simulation.trace("MERGED", record, "gives", merged);
             backUp(record.name(), owner);

@@ -4,16 +4,24 @@ import io.github.distributedsupervisor.MemoryStore;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.MemoryRows;
 import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The database of a cluster in the database mode. Statements fail, lose their answers, and are executed late. */
 final class SimulatedDatabase {
@@ -23,6 +31,8 @@ final class SimulatedDatabase {
     private final Set<SimulatedNode> cutOff = new HashSet<>();
     private Group row = Group.NONE;
     private boolean wentBack;
+    private final Map<String, Long> dueAt = new HashMap<>();
+    private boolean onServer;
 
     SimulatedDatabase(Simulation simulation, MemoryStore children) {
         this.simulation = simulation;
@@ -42,14 +52,35 @@ final class SimulatedDatabase {
     /** Changes the rows of the children in the same way. */
     void overwrite(List<StoredChild> backup) {
         children.all().clear();
+        dueAt.clear();
         backup.forEach(children::save);
         wentBack = true;
     }
 
     void alarm(String problem) {
         simulation.referee.check(
-                wentBack || !simulation.uses(Mitigation.BEAT_IN_TERM) || !simulation.uses(Mitigation.ONE_CHANGE),
+                wentBack
+                        || (simulation.mode == Mode.ROWS && !simulation.usesAll())
+                        || !simulation.uses(Mitigation.BEAT_IN_TERM)
+                        || !simulation.uses(Mitigation.ONE_CHANGE),
                 () -> "a false alarm: " + problem);
+    }
+
+    /** Runs a statement whose client has gone. */
+    void onServer(Supplier<?> statement) {
+        onServer = true;
+        simulation.trace("a late statement commits:", statement.get());
+        onServer = false;
+    }
+
+    @Nullable
+    ChildRecord recordOf(String name) {
+        StoredChild child = children.children.get(name);
+        try {
+            return child == null ? null : RecordFormat.fromBytes(child.content());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     boolean hasTombstone(String name) {
@@ -66,7 +97,7 @@ final class SimulatedDatabase {
     }
 
     /** The connections of one node. */
-    final class Client implements GroupStore, FencedStore {
+    final class Client implements GroupStore, FencedStore, MemoryRows.Access {
 
         private final SimulatedNode node;
 
@@ -74,8 +105,14 @@ final class SimulatedDatabase {
             this.node = node;
         }
 
+        @Override
+        public <T> T run(Function<MemoryRows.Tables, T> statement) {
+            connect();
+            return statement.apply(new MemoryRows.Tables(children.children, dueAt, row));
+        }
+
         private void connect() {
-            if (children.failing || cutOff.contains(node)) {
+            if (!onServer && (children.failing || cutOff.contains(node))) {
                 throw SimulatedTransport.NO_ANSWER;
             }
         }

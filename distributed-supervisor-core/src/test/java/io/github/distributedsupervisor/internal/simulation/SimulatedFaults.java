@@ -178,7 +178,7 @@ final class SimulatedFaults {
         simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
         if (simulation.mode == Mode.MAJORITY) {
             restoreMajority();
-        } else if (simulation.mode == Mode.DATABASE) {
+        } else if (simulation.mode.hasDatabase()) {
             simulation.databaseFaults.end();
         } else if (ready().stream().allMatch(SimulatedNode::leaving)) {
             simulation.after(3_000, () -> simulation.grid.join(simulation.newNode()));
@@ -219,7 +219,7 @@ final class SimulatedFaults {
             awake.remove(wanted);
             awake.add(0, wanted);
         }
-        if (awake.size() < (simulation.mode == Mode.DATABASE ? 1 : 2)) {
+        if (awake.size() < (simulation.mode.hasDatabase() ? 1 : 2)) {
             return null;
         }
         SimulatedNode chosen = awake.get(0);

@@ -17,16 +17,19 @@ import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.cluster.WeakGuard;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
+import io.github.distributedsupervisor.internal.database.GroupSetup;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.DueRuns;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
 import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -36,11 +39,13 @@ import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
@@ -160,8 +165,12 @@ final class SimulatedNode {
                 threads.timer(),
                 this::over);
         StoreSync sync = simulation.store == null ? null : newSync(map);
-        this.guard = newAuthority(sync);
-        this.records = new WeakRecords(this, map, sync, simulation);
+        WeakRecords inMap = new WeakRecords(this, map, sync, simulation);
+        SwitchedRecords rows = simulation.mode == Mode.ROWS && !(simulation.updates && number == 0)
+                ? new SwitchedRecords(inMap, new WeakRowRecords(this, map, storeSetup(), simulation), threads.timer())
+                : null;
+        this.guard = newAuthority(sync, rows);
+        this.records = rows == null ? inMap : rows;
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
@@ -184,6 +193,7 @@ final class SimulatedNode {
                         new ChildHost.Limits(settings)),
                 simulation);
 
+        DueRuns.announceRunsOf(host, record -> record.name().equals(SimulatedClients.ANNOUNCING));
         this.parts =
                 new NodeParts(
                         new NodeContext(
@@ -206,38 +216,56 @@ final class SimulatedNode {
                 };
     }
 
+    private StoreSync.Setup storeSetup() {
+        return new StoreSync.Setup(
+                childStore(), storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
+    }
+
     private StoreSync newSync(Registry map) {
-        return new StoreSync(
-                map,
-                new StoreSync.Setup(
-                        childStore(),
-                        storeCalls,
-                        threads.timer(),
-                        time,
-                        problem -> simulation.database.alarm(problem))) {
+        return new StoreSync(map, storeSetup()) {
             @Override
             public int compare(List<Object> partitionKeys, Rule rule) throws Exception {
                 return super.compare(partitionKeys, simulation.uses(Mitigation.COMPARISON) ? rule : Rule.MAP_WINS);
             }
+
+            @Override
+            public void compareEntries(Collection<Object> partitionKeys) throws Exception {
+                if (simulation.uses(Mitigation.MARK_WHEN_SAVED)) {
+                    super.compareEntries(partitionKeys);
+                }
+            }
+
+            @Override
+            public CompletableFuture<?> flush() {
+                return simulation.uses(Mitigation.MARK_WHEN_SAVED)
+                        ? super.flush()
+                        : CompletableFuture.completedFuture(true);
+            }
         };
     }
 
-    private Authority newAuthority(StoreSync sync) {
+    private Authority newAuthority(StoreSync sync, @Nullable SwitchedRecords rows) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
             case NO_QUORUM -> Authority.of(Quorum.off(), time, own);
             case MAJORITY -> new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
-            case DATABASE -> {
+            case DATABASE, ROWS -> {
                 GroupRules rules = new WeakRules(simulation);
-                long tolerance = simulation.forever ? Group.FOREVER : 3 * lease.toMillis();
-                GroupGuard.Setup setup = new GroupGuard.Setup(
+                long tolerance = simulation.forever ? Group.FOREVER : (rows == null ? 3 : 6) * lease.toMillis();
+                GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
                         sync,
+                        rows,
                         simulation.databaseFaults.successors(),
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
-                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own);
+                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
+                    @Override
+                    public synchronized boolean hasLostNewMember(long since, Set<String> earlier, Set<String> members) {
+                        return super.hasLostNewMember(since, earlier, members) && simulation.uses(Mitigation.LATE_TAKE);
+                    }
+                };
             }
         };
     }

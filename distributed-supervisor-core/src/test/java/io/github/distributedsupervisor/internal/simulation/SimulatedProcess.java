@@ -31,6 +31,8 @@ final class SimulatedProcess implements RunningChild {
     private boolean over;
     private boolean fenced;
     private long busyUntil;
+    private long runsUntil;
+    private final long period;
     private long handled;
     private boolean repeats;
     private boolean endsSoon;
@@ -43,6 +45,7 @@ final class SimulatedProcess implements RunningChild {
     SimulatedProcess(ChildRecord record, SimulatedNode node, Simulation simulation) {
         this.name = record.name();
         this.start = record.startId();
+        this.period = record.spec().passivateMillis() > 0 ? SimulatedClients.RARELY : Referee.PERIOD;
         this.incarnation = record.incarnation();
         this.node = node;
         this.simulation = simulation;
@@ -80,6 +83,26 @@ final class SimulatedProcess implements RunningChild {
                 && !onlyEnds
                 && (node.running() || node.works())
                 && (simulation.uses(Mitigation.LEASE_CHECK) ? !node.leaseIsOver() : !node.paused());
+    }
+
+    @Override
+    public boolean isDurable() {
+        return simulation.mode == Mode.ROWS
+                && (name.equals(SimulatedClients.DURABLE) || name.equals(SimulatedClients.ENTITY));
+    }
+
+    private boolean actsOnlyInRuns() {
+        return simulation.mode == Mode.ROWS && name.equals(SimulatedClients.ANNOUNCING);
+    }
+
+    /** Whether another instance may exist now. */
+    boolean isBetweenRuns() {
+        return actsOnlyInRuns() && simulation.now() >= runsUntil;
+    }
+
+    /** The time between two runs of its schedule. */
+    long period() {
+        return period;
     }
 
     boolean isToldToStop() {
@@ -137,7 +160,7 @@ final class SimulatedProcess implements RunningChild {
     public void open() {
         if (!over && !open) {
             open = true;
-            if (SimulatedClients.isBusy(name)) {
+            if (SimulatedClients.isBusy(name) && !actsOnlyInRuns()) {
                 node.after(simulation.between(1, 100), this::handle);
             }
         }
@@ -167,14 +190,14 @@ final class SimulatedProcess implements RunningChild {
             node.after(duration, () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL));
             return;
         }
-        if (!simulation.calm() && !simulation.fewChanges && simulation.chance(8)) {
+        if (!simulation.calm() && (isDurable() || (!simulation.fewChanges && simulation.chance(8)))) {
             saveCheckpoint(handled);
         }
         node.after(duration + simulation.between(20, 300), this::handle);
     }
 
     private void saveCheckpoint(long state) {
-        checkpoint = owner.checkpoint(this, bytesOf(state));
+        checkpoint = isDurable() ? owner.commit(this, bytesOf(state)) : owner.checkpoint(this, bytesOf(state));
         checkpoint.thenAcceptAsync(where -> simulation.referee.confirmed(this, state, where), Runnable::run);
     }
 
@@ -325,8 +348,9 @@ final class SimulatedProcess implements RunningChild {
 
     private void runNow(DueRun run) {
         long firedAt = node.time().epochMillis();
-        long duration = simulation.between(0, 20);
+        long duration = simulation.between(0, actsOnlyInRuns() ? 400 : 20);
         busyUntil = simulation.now() + duration;
+        runsUntil = busyUntil;
         simulation.referee.runs(this, run.scheduledFor(), firedAt);
         if (simulation.crashes(name, 1)) {
             repeats = true;

@@ -73,6 +73,9 @@ final class Simulation {
     final boolean staysTogether;
 
     final DatabaseFaults databaseFaults = new DatabaseFaults(this);
+    /** Whether the first process keeps its records in memory, until it is replaced. */
+    boolean updates;
+
     final Scenario scenario;
     final List<String> names;
     /** The store of all nodes; null for none. */
@@ -128,13 +131,14 @@ final class Simulation {
         this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
                 .mapToObj(i -> "child-" + i)
                 .toList();
-        this.store = mode == Mode.DATABASE
+        this.store = mode.hasDatabase()
                         || scenario == Scenario.STORE
                         || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
                 ? new MemoryStore()
                 : null;
-        this.database = mode == Mode.DATABASE ? new SimulatedDatabase(this, store) : null;
-        this.forever = mode == Mode.DATABASE && chance(10);
+        this.database = mode.hasDatabase() ? new SimulatedDatabase(this, store) : null;
+        this.forever = mode.hasDatabase() && chance(10);
+        this.updates = mode == Mode.ROWS && !scenario.hasPoison() && chance(30);
         this.staysTogether = mode == Mode.NO_QUORUM && chance(50);
         this.fewChanges = asIfLarge && random.nextInt(3) > 0;
         this.idle = random.nextInt(4) == 0 || fewChanges;
@@ -155,6 +159,10 @@ final class Simulation {
 
     boolean uses(Mitigation mitigation) {
         return !off.contains(mitigation);
+    }
+
+    boolean usesAll() {
+        return off.isEmpty();
     }
 
     List<String> trace() {
@@ -185,11 +193,20 @@ final class Simulation {
         if (asIfLarge && scenario == Scenario.CLEARED_MAP) {
             longer *= 2 * PARTITIONS; // the cursor finds it, and takes one partition at a time
         }
+        if (mode == Mode.ROWS) {
+            longer = Math.max(longer, 20 * SWEEP); // only the regular repair finds a take that has committed late
+        }
         if (store != null) {
             longer = Math.max(longer, Scenario.STORE.slowestRepairMillis);
         }
         if (referee.problem(grid.only()) != null) {
             settle(longer);
+        }
+        // children with rare schedules still wake and fall asleep, and are counted a sweep later
+        for (long waited = 0;
+                mode == Mode.ROWS && waited < SimulatedClients.RARELY && referee.problem(grid.only()) != null;
+                waited += 100) {
+            runFor(100);
         }
         String problem = referee.problem(grid.only());
         referee.check(problem == null, () -> problem);

@@ -63,4 +63,29 @@ final class WeakRules extends GroupRules {
     public long lowestIncarnation(long term, long epochMillis) {
         return simulation.uses(Mitigation.INCARNATION_OF_TERM) ? super.lowestIncarnation(term, epochMillis) : 0;
     }
+
+    @Override
+    public Group withRemainingWait(Group next, long waitsMillis, long earlyMillis) {
+        return super.withRemainingWait(
+                next,
+                simulation.uses(Mitigation.REMAINDER_PASSED_ON) ? waitsMillis : 0,
+                simulation.uses(Mitigation.REST_OF_TOLERANCE) ? earlyMillis : 0);
+    }
+
+    @Override
+    public boolean allSay(Standing.Rows least, Standing self, Collection<Standing> peers) {
+        return simulation.uses(Mitigation.MARK_WITH_ALL)
+                ? super.allSay(least, self, peers)
+                : self.rows().compareTo(least) >= 0;
+    }
+
+    @Override
+    public boolean mayPrepareMark(Standing self, Collection<Standing> peers, long waitMillis) {
+        return super.mayPrepareMark(self, peers, simulation.uses(Mitigation.MARK_AFTER_WAIT) ? waitMillis : 0);
+    }
+
+    @Override
+    public boolean mayBeListed(Standing node, Group row) {
+        return super.mayBeListed(node, row) || !simulation.uses(Mitigation.OLD_STAYS_OUT);
+    }
 }

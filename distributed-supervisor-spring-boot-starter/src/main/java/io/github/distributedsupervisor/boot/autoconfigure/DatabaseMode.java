@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
@@ -55,6 +56,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         return (hazelcastName, supervisor) -> {
             Owner owner = new Owner(clusterName(), supervisor);
             ModeSwitch modeSwitch = new ModeSwitch(dataSource, database.statements(), tables, owner);
+            if (properties.cluster().records() == RecordPlace.MEMORY) {
+                modeSwitch.refuseMarkedList();
+            }
             modeSwitch.warnOfChildrenLeftUnder(hazelcastName);
             modeSwitch.warnOfChildrenLeftUnder(
                     HazelcastConfigs.defaultName(environment.getProperty("spring.application.name")));
@@ -68,7 +72,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                                     .lease()
                             : properties.lease(),
                     OutageTolerance.millis(properties.cluster().outageTolerance()),
-                    locks);
+                    locks,
+                    properties.cluster().records());
         };
     }
 
@@ -90,7 +95,11 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     private void requireTables() {
-        ClusterSchema.prepare(dataSource, tables, properties.store().initializeSchema());
+        ClusterSchema.prepare(
+                dataSource,
+                tables,
+                properties.store().initializeSchema(),
+                properties.cluster().records());
     }
 
     @Override

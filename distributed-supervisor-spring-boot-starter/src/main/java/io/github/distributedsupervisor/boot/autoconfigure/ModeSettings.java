@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import java.time.Duration;
@@ -32,11 +33,16 @@ final class ModeSettings {
 
     static void check(Environment environment) {
         ModeSettings settings = new ModeSettings(environment);
-        if (settings.isSet("cluster.type")) {
+        if (settings.isSet("cluster.type") || settings.isSet("cluster.records")) {
             SupervisorProperties properties = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
             if (properties.cluster().type() == ClusterType.DATABASE) {
                 settings.checkDatabaseMode(properties);
                 return;
+            }
+            if (properties.cluster().records() == RecordPlace.DATABASE) {
+                throw new InvalidSupervisorSetupException(
+                        RecordPlace.IS_DATABASE + ", but distributed-supervisor.cluster.type is not 'database'.",
+                        "Set distributed-supervisor.cluster.type=database, or remove distributed-supervisor.cluster.records.");
             }
         }
         for (String name : List.of("cluster.outage-tolerance", "cluster.lock-directory")) {

@@ -51,4 +51,13 @@ public @interface OncePerCluster {
      * @return by default the name of the bean; for a method, the name of the bean, a dot and the name of the method
      */
     String value() default "";
+
+    /**
+     * For a scheduled method, with {@code distributed-supervisor.cluster.records: database}: whether each run begins only after
+     * the database has noted it. Between two runs, another node then takes over without waiting for the lease of a lost
+     * one. In return, the method does not run while the database is down. Without that setting, this has no effect.
+     *
+     * @return false by default
+     */
+    boolean fastFailover() default false;
 }

@@ -62,7 +62,7 @@ public final class OncePerClusterBeans {
     private final List<ListenerMethod> listeners = new ArrayList<>();
 
     /** @param origin describes the method or bean in error messages */
-    private record Found(String origin, ChildFactory factory, Shutdown shutdown) {}
+    private record Found(String origin, ChildFactory factory, Shutdown shutdown, boolean fastFailover) {}
 
     OncePerClusterBeans(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
@@ -122,7 +122,8 @@ public final class OncePerClusterBeans {
                 new Found(
                         origin,
                         arguments -> new LifecycleChild(beanFactory.getBean(bean, SmartLifecycle.class), permit),
-                        Shutdown.infinity()));
+                        Shutdown.infinity(),
+                        false));
     }
 
     private void findMethods(String bean, Class<?> type) {
@@ -179,7 +180,8 @@ public final class OncePerClusterBeans {
                     new Found(
                             origin,
                             arguments -> new ScheduledJob(schedules, jobs),
-                            Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)));
+                            Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT),
+                            annotation.fastFailover()));
         }
     }
 
@@ -199,7 +201,7 @@ public final class OncePerClusterBeans {
         add(
                 annotation,
                 name,
-                new Found(origin, arguments -> new LifecycleChild(listener, permit), Shutdown.infinity()));
+                new Found(origin, arguments -> new LifecycleChild(listener, permit), Shutdown.infinity(), false));
     }
 
     /** Takes the listeners of methods with the annotation. */
@@ -237,6 +239,11 @@ public final class OncePerClusterBeans {
     }
 
     private void add(OncePerCluster annotation, String defaultName, Found found) {
+        if (annotation.fastFailover() && !found.fastFailover()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(found.origin()) + " has fastFailover, but is not a @Scheduled method.",
+                    "Remove fastFailover. What runs all the time must stop before it starts on another node.");
+        }
         String name;
         try {
             String given = new EmbeddedValueResolver(beanFactory).resolveStringValue(annotation.value());
@@ -263,7 +270,8 @@ public final class OncePerClusterBeans {
      * @param builder the builder of the first supervisor
      */
     public void registerWith(DistributedSupervisorBuilder builder) {
-        byName.forEach((name, found) -> builder.childType(TYPE + name, new UrgentChildren(found.factory())));
+        byName.forEach((name, found) ->
+                builder.childType(TYPE + name, new UrgentChildren(found.factory(), found.fastFailover())));
     }
 
     /**

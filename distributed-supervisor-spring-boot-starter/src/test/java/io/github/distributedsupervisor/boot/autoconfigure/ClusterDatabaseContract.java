@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -45,14 +44,10 @@ import org.springframework.context.annotation.Bean;
 
 /** The statements of the database mode, which each database must pass. */
 @ExtendWith(OutputCaptureExtension.class)
-abstract class ClusterDatabaseContract {
+abstract class ClusterDatabaseContract extends RowTableContract {
 
     static final String A = "3f9c0a1b2c3d4e5f@10.0.0.5:5701";
     static final String B = "77aa0a1b2c3d4e5f@[fe80::1%eth0]:5701";
-
-    final String cluster = "it's-" + UUID.randomUUID();
-
-    abstract TestDatabase database();
 
     ApplicationContextRunner runner() {
         return StoreContexts.runner().withPropertyValues(database().mode(cluster));

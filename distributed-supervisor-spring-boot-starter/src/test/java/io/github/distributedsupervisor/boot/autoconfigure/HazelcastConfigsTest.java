@@ -10,6 +10,7 @@ import com.hazelcast.config.JoinConfig;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ class HazelcastConfigsTest {
     private static Cluster cluster(String name, int port, List<String> members, String networkInterface) {
         return new Cluster(
                 ClusterType.NETWORK,
+                RecordPlace.MEMORY,
                 name,
                 port,
                 members,

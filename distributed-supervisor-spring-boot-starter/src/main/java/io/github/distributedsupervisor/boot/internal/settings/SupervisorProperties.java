@@ -326,6 +326,9 @@ public record SupervisorProperties(
      * @param type Who decides which nodes run children: 'network' for the nodes that reach each other, or 'database' for
      *     a row in the database of the store, through which the nodes also find each other. 'database' needs
      *     store.type=jdbc and a cluster name.
+     * @param records With the type 'database': 'memory' keeps all children in the heap, asleep or not. With 'database', a
+     *     sleeping child is only a row and durable calls are faster, but no child wakes or moves while the database is
+     *     down. 'database' needs the column due_at.
      * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
      *     spring.application.name and the name of the user that runs the process.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
@@ -347,6 +350,7 @@ public record SupervisorProperties(
      */
     public record Cluster(
             @DefaultValue("network") ClusterType type,
+            @DefaultValue("memory") RecordPlace records,
             @Nullable String name,
             @DefaultValue("5701") int port,
             @DefaultValue("127.0.0.1") List<String> members,

@@ -2,10 +2,15 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
@@ -22,9 +27,11 @@ public final class ClusterSchema {
     /** A script can fail while another node runs it, once for each table. */
     private static final int ATTEMPTS = 3;
 
+    private static final Pattern DEFAULT_TABLE = Pattern.compile("supervised_child_?");
+
     private ClusterSchema() {}
 
-    public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode) {
+    public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode, RecordPlace records) {
         String product = FirstConnection.to(dataSource).product();
         Dialect dialect = Dialect.ofProduct(product)
                 .orElseThrow(() -> new InvalidSupervisorSetupException(
@@ -34,31 +41,71 @@ public final class ClusterSchema {
                         "Use one of these for the store, or remove distributed-supervisor.cluster.type."));
         boolean create = mode == InitializeSchema.ALWAYS
                 || (mode == InitializeSchema.EMBEDDED && EmbeddedDatabaseConnection.isEmbedded(dataSource));
-        DataAccessException why = whyMissing(dataSource, tables);
-        for (int attempt = 0; why != null && create && attempt < ATTEMPTS; attempt++) {
-            DataAccessException failure = run(dialect.script(), dataSource, tables);
-            why = whyMissing(dataSource, tables);
-            if (why != null && failure != null) {
-                why = failure;
-            }
-        }
+        DataAccessException why = require(
+                () -> whyMissing(dataSource, tables),
+                create,
+                () -> run(
+                        dialect.script(),
+                        dataSource,
+                        sql -> sql.replace("IF NOT EXISTS ", "IF NOT EXISTS " + tables.prefix())));
         if (why != null) {
             throw new InvalidSupervisorSetupException(
                     ClusterType.IS_DATABASE + ", but the tables '" + tables.group() + "' and '" + tables.member() + "' "
                             + (create ? "cannot be created: " : "are missing or cannot be read: ")
                             + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
-                    "Create them with the script " + dialect.script() + " from the starter's jar, for example as a"
-                            + " Flyway migration"
-                            + (create ? "." : ", or set distributed-supervisor.store.initialize-schema=always."),
+                    "Create them" + howToRun(dialect.script(), create),
+                    why);
+        }
+        if (records == RecordPlace.DATABASE) {
+            prepareRows(dataSource, tables, dialect.recordsScript(), create);
+        }
+    }
+
+    private static void prepareRows(DataSource dataSource, Tables tables, String script, boolean create) {
+        String indexes = tables.child().substring(tables.prefix().length());
+        UnaryOperator<String> names = sql -> DEFAULT_TABLE
+                .matcher(sql)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(found.group().endsWith("_") ? indexes + "_" : tables.child()));
+        DataAccessException why = require(
+                () -> whyFails(dataSource, "SELECT due_at FROM " + tables.child()),
+                create,
+                () -> run(script, dataSource, names));
+        if (why != null) {
+            throw new InvalidSupervisorSetupException(
+                    RecordPlace.IS_DATABASE + ", but the table '" + tables.child() + "' has no column due_at: "
+                            + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
+                    "Add it and its indexes" + howToRun(script, create),
                     why);
         }
     }
 
-    private static @Nullable DataAccessException run(String script, DataSource dataSource, Tables tables) {
+    private static String howToRun(String script, boolean create) {
+        return " with the script " + script + " from the starter's jar, for example as a Flyway migration"
+                + (create ? "." : ", or set distributed-supervisor.store.initialize-schema=always.");
+    }
+
+    /** Runs a script while a check fails, if that is allowed. Returns what is wrong in the end. */
+    private static @Nullable DataAccessException require(
+            Supplier<@Nullable DataAccessException> check,
+            boolean create,
+            Supplier<@Nullable DataAccessException> script) {
+        DataAccessException why = check.get();
+        for (int attempt = 0; why != null && create && attempt < ATTEMPTS; attempt++) {
+            DataAccessException failure = script.get();
+            why = check.get();
+            if (why != null && failure != null) {
+                why = failure;
+            }
+        }
+        return why;
+    }
+
+    private static @Nullable DataAccessException run(
+            String script, DataSource dataSource, UnaryOperator<String> names) {
         try {
-            String sql = new ClassPathResource(script, ClusterSchema.class.getClassLoader())
-                    .getContentAsString(StandardCharsets.UTF_8)
-                    .replace("IF NOT EXISTS ", "IF NOT EXISTS " + tables.prefix());
+            String sql = names.apply(new ClassPathResource(script, ClusterSchema.class.getClassLoader())
+                    .getContentAsString(StandardCharsets.UTF_8));
             new ResourceDatabasePopulator(new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8), script))
                     .execute(dataSource);
             return null;
@@ -70,12 +117,18 @@ public final class ClusterSchema {
     }
 
     private static @Nullable DataAccessException whyMissing(DataSource dataSource, Tables tables) {
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        return whyFails(
+                dataSource,
+                "SELECT cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis, tolerance_millis FROM "
+                        + tables.group(),
+                "SELECT cluster_name, process_id, hazelcast_name, address, seen_at FROM " + tables.member());
+    }
+
+    private static @Nullable DataAccessException whyFails(DataSource dataSource, String... queries) {
         try {
-            jdbc.execute("SELECT cluster_name, supervisor_name, term, beat, nodes, wait_millis, lease_millis,"
-                    + " tolerance_millis FROM " + tables.group() + " WHERE 1 = 0");
-            jdbc.execute("SELECT cluster_name, process_id, hazelcast_name, address, seen_at FROM " + tables.member()
-                    + " WHERE 1 = 0");
+            for (String query : queries) {
+                new JdbcTemplate(dataSource).execute(query + " WHERE 1 = 0");
+            }
             return null;
         } catch (DataAccessException e) {
             return e;

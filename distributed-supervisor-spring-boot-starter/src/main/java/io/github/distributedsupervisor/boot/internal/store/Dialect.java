@@ -34,6 +34,11 @@ public enum Dialect {
         return SCRIPTS + "cluster-" + name().toLowerCase(Locale.ROOT) + ".sql";
     }
 
+    /** The script that lets the rows own the children. */
+    public String recordsScript() {
+        return script().replace("cluster-", "records-");
+    }
+
     /** The expression for the clock of the database. */
     String now() {
         return now;

@@ -20,6 +20,10 @@ record Fence(String from, List<Object> values) {
                 List.of(owner.key(), " " + node + " "));
     }
 
+    Fence and(String condition, Object value) {
+        return new Fence(from + " AND " + condition, List.of(values, value));
+    }
+
     String condition() {
         return from.isEmpty() ? "1 = 1" : "EXISTS (SELECT 1" + from + ")";
     }

@@ -1,13 +1,16 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
  * @param toleranceMillis the outage tolerance
  * @param lockDirectory the folder for lock files
+ * @param records whether the rows are to own the children
  */
 public record JdbcClusterDatabase(
         JdbcChildStore reads,
@@ -29,7 +33,8 @@ public record JdbcClusterDatabase(
         Owner owner,
         Duration lease,
         long toleranceMillis,
-        @Nullable Path lockDirectory)
+        @Nullable Path lockDirectory,
+        RecordPlace records)
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;
@@ -44,6 +49,14 @@ public record JdbcClusterDatabase(
     @Override
     public FencedStore fencedFor(String node) {
         return reads.fencedFor(node);
+    }
+
+    @Override
+    public Optional<RowTable> rowsFor(String node) {
+        return records == RecordPlace.DATABASE
+                ? Optional.of(
+                        new JdbcRowTable(new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether())))
+                : Optional.empty();
     }
 
     @Override

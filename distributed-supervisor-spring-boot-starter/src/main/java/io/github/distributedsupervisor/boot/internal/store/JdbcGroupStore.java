@@ -37,13 +37,13 @@ final class JdbcGroupStore implements GroupStore {
 
     private static Group group(ResultSet row) throws SQLException {
         String list = row.getString(3);
-        Group group = new Group(
-                row.getLong(1), row.getLong(2), Group.nodesOf(list), row.getLong(4), row.getLong(5), row.getLong(6));
+        Group group = Group.of(row.getLong(1), row.getLong(2), list, row.getLong(4), row.getLong(5), row.getLong(6));
         if (!group.list().equals(list)) {
             // no change would ever match it
             throw new SQLException(
                     "the column nodes of " + Tables.GROUP + " was edited; it must be empty, or list the"
-                            + " ids in their order with one space between them",
+                            + " ids in their order with one space between them. With cluster.records=database it begins with '"
+                            + Group.MARK + "'",
                     "22000");
         }
         return group;

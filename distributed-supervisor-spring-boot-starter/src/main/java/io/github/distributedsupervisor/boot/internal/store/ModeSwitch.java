@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.group.Group;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
@@ -42,6 +43,9 @@ public final class ModeSwitch {
             LOGGER.debug("The table {} belongs to another schema or user", Tables.GROUP, e);
             return;
         }
+        if (lists.contains(Group.MARK)) {
+            refuseMarkedList();
+        }
         if (lists.contains("")) {
             statements
                     .of(Purpose.WRITE)
@@ -56,9 +60,24 @@ public final class ModeSwitch {
                             + " children a second time.",
                     "Set distributed-supervisor.cluster.type=database here too. To switch the mode off, stop all those"
                             + " nodes first; the last one empties the list. If they have crashed, run: DELETE FROM "
-                            + tables.group() + " WHERE cluster_name = " + literal(owner.cluster())
-                            + " AND supervisor_name = " + literal(owner.supervisor()));
+                            + tables.group() + whereOwn());
         }
+    }
+
+    /** For a node with its records in memory, which would ignore the children that only the table has. */
+    public void refuseMarkedList() {
+        if (lists().stream().anyMatch(list -> list.startsWith(Group.MARK))) {
+            throw new InvalidSupervisorSetupException(
+                    "The supervisor '" + owner.supervisor() + "' of the cluster '" + owner.cluster()
+                            + "' uses distributed-supervisor.cluster.records=database, and this node does not have that setting.",
+                    "Set it here too, with cluster.type=database. To go back to records in memory, make sure that all children fit into the heap, stop all nodes, and run: UPDATE "
+                            + tables.group() + " SET nodes = ''" + whereOwn());
+        }
+    }
+
+    private String whereOwn() {
+        return " WHERE cluster_name = " + literal(owner.cluster()) + " AND supervisor_name = "
+                + literal(owner.supervisor());
     }
 
     /** Asks the catalog first, because databases and drivers log a failed query as an error. */

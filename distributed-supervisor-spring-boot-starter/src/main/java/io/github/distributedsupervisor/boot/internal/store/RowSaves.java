@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RowSaves(Statements statements, String table, Owner owner, Fence fence, boolean upserts) {
 
-    private static final String KEY = "cluster_name, supervisor_name, child_name";
+    static final String KEY = "cluster_name, supervisor_name, child_name";
     private static final List<String> COLUMNS =
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation");
     private static final int ATTEMPTS = 3;
@@ -65,15 +65,7 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
                 + " ON CONFLICT (" + KEY + ") DO UPDATE SET updated_at = excluded.updated_at, " + each("# = excluded.#")
                 + " WHERE (c.incarnation, c.revision) <= (excluded.incarnation, excluded.revision) RETURNING child_name)"
                 + " SELECT holds, new_name IN (SELECT child_name FROM w) FROM n, f ORDER BY place";
-        List<ArrayOf> columns = List.of(
-                new ArrayOf("text", children.stream().map(StoredChild::name).toArray(String[]::new)),
-                new ArrayOf("text", children.stream().map(StoredChild::type).toArray(String[]::new)),
-                new ArrayOf("text", children.stream().map(StoredChild::phase).toArray(String[]::new)),
-                new ArrayOf("bool", children.stream().map(StoredChild::removed).toArray(Boolean[]::new)),
-                new ArrayOf("bytea", children.stream().map(StoredChild::content).toArray(byte[][]::new)),
-                new ArrayOf("int8", children.stream().map(StoredChild::revision).toArray(Long[]::new)),
-                new ArrayOf(
-                        "int8", children.stream().map(StoredChild::incarnation).toArray(Long[]::new)));
+        List<ArrayOf> columns = arraysOf(children);
         return writes().query(
                         sql,
                         (row, number) -> !row.getBoolean(1)
@@ -154,17 +146,34 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
         return columns() + " SELECT ?, ?, new_name, ?, " + each("new_#") + " FROM ";
     }
 
-    private static List<Object> valuesOf(StoredChild child) {
+    /** The names, and then the values of each column. */
+    static List<ArrayOf> arraysOf(List<StoredChild> children) {
+        return List.of(
+                new ArrayOf("text", children.stream().map(StoredChild::name).toArray(String[]::new)),
+                new ArrayOf("text", children.stream().map(StoredChild::type).toArray(String[]::new)),
+                new ArrayOf("text", children.stream().map(StoredChild::phase).toArray(String[]::new)),
+                new ArrayOf("bool", children.stream().map(StoredChild::removed).toArray(Boolean[]::new)),
+                new ArrayOf("bytea", children.stream().map(StoredChild::content).toArray(byte[][]::new)),
+                new ArrayOf("int8", children.stream().map(StoredChild::revision).toArray(Long[]::new)),
+                new ArrayOf(
+                        "int8", children.stream().map(StoredChild::incarnation).toArray(Long[]::new)));
+    }
+
+    static List<Object> valuesOf(StoredChild child) {
         return List.of(
                 child.type(), child.phase(), child.removed(), child.content(), child.revision(), child.incarnation());
     }
 
-    private static Timestamp now() {
+    static Timestamp now() {
         return Timestamp.from(Instant.now());
     }
 
     /** Repeats a text for each column, whose name takes the place of {@code #}. */
     private static String each(String text) {
-        return COLUMNS.stream().map(column -> text.replace("#", column)).collect(Collectors.joining(", "));
+        return each(COLUMNS, text);
+    }
+
+    static String each(List<String> columns, String text) {
+        return columns.stream().map(column -> text.replace("#", column)).collect(Collectors.joining(", "));
     }
 }

@@ -141,7 +141,12 @@ public final class Statements {
 
         /** Like {@link #write}, for a sign of life, which H2 need not force to the disk. */
         boolean touch(String sql, Object... values) {
-            return run(sql, values, executed -> executed.getUpdateCount() > 0);
+            return count(sql, values) > 0;
+        }
+
+        /** Like {@link #touch}, and returns the number of rows. */
+        int count(String sql, Object... values) {
+            return run(sql, values, PreparedStatement::getUpdateCount);
         }
 
         private <T> T run(String sql, Object[] values, Result<T> result) {

@@ -19,8 +19,14 @@ public final class DatabaseAccess {
 
     /** Returns the store that puts a supervisor into the database mode. */
     public ChildStore storeOf(String supervisor, long toleranceMillis) {
+        return storeOf(supervisor, toleranceMillis, false);
+    }
+
+    /** The same, with rows that own the children if the application or the test wants that. */
+    public ChildStore storeOf(String supervisor, long toleranceMillis, boolean rowsOwn) {
         database.register(supervisor);
-        return new MemoryStore(database, this, supervisor, toleranceMillis, lockFolder.get());
+        return new MemoryStore(
+                database, this, supervisor, toleranceMillis, lockFolder.get(), rowsOwn || database.rowsOwn);
     }
 
     int node() {

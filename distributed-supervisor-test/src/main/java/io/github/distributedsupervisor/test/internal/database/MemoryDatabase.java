@@ -14,6 +14,7 @@ public final class MemoryDatabase implements AutoCloseable {
     /** The rows of one supervisor. */
     static final class Rows {
         final Map<String, StoredChild> children = new HashMap<>();
+        final Map<String, Long> dueAt = new HashMap<>();
         Group group = Group.NONE;
     }
 
@@ -23,6 +24,12 @@ public final class MemoryDatabase implements AutoCloseable {
     private final Set<Integer> paused = new HashSet<>();
     private final LockFolders lockFolders = new LockFolders();
     private boolean down;
+    volatile boolean rowsOwn;
+
+    /** Gives each node that starts from now on {@code cluster.records: database}. */
+    public void letRowsOwn() {
+        rowsOwn = true;
+    }
 
     /** Returns the access for a new process of a node. */
     public synchronized DatabaseAccess connect(int node) {

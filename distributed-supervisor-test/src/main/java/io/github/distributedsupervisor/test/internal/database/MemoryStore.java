@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.MemoryRows;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase.Rows;
@@ -12,6 +14,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,7 +22,12 @@ import java.util.function.UnaryOperator;
 
 /** The statements of one supervisor on one node, with the same conditions as the SQL of the starter. */
 record MemoryStore(
-        MemoryDatabase database, DatabaseAccess access, String supervisor, long toleranceMillis, Path lockDirectory)
+        MemoryDatabase database,
+        DatabaseAccess access,
+        String supervisor,
+        long toleranceMillis,
+        Path lockDirectory,
+        boolean rowsOwn)
         implements ClusterDatabase {
 
     private static final String ONLY_FENCED = "in the database mode, only a listed node may change the store";
@@ -36,6 +44,18 @@ record MemoryStore(
     @Override
     public FencedStore fencedFor(String node) {
         return new Fenced(node);
+    }
+
+    @Override
+    public Optional<RowTable> rowsFor(String node) {
+        MemoryRows.Access statements = new MemoryRows.Access() {
+            @Override
+            public <T> T run(Function<MemoryRows.Tables, T> statement) {
+                return MemoryStore.this.run(
+                        rows -> statement.apply(new MemoryRows.Tables(rows.children, rows.dueAt, rows.group)));
+            }
+        };
+        return rowsOwn ? Optional.of(new MemoryRows(node, statements)) : Optional.empty();
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.springframework.util.ClassUtils;
 final class SpringDatabaseMode {
 
     private static final String TYPE = "distributed-supervisor.cluster.type";
+    private static final String RECORDS = "distributed-supervisor.cluster.records";
     private static final String TOLERANCE = "distributed-supervisor.cluster.outage-tolerance";
     /** By its name, because the starter's tests depend on this module. */
     private static final String CUSTOMIZER = "io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer";
@@ -35,6 +36,7 @@ final class SpringDatabaseMode {
             ConfigurableApplicationContext context, NodeSetup setup, Map<String, Object> own, String ownName) {
         own.put(TYPE, "network");
         own.put(TOLERANCE, "");
+        own.put(RECORDS, "memory");
         own.put("distributed-supervisor.cluster.lock-directory", "");
         if (!ClassUtils.isPresent(CUSTOMIZER, context.getClassLoader())) {
             return;
@@ -46,9 +48,10 @@ final class SpringDatabaseMode {
                 return method.invoke(identity, arguments);
             }
             DistributedSupervisorBuilder builder = (DistributedSupervisorBuilder) arguments[0];
-            Long tolerance = toleranceMillis(setup, context.getEnvironment(), ownName);
+            Binder application = propertiesWithout(context.getEnvironment(), ownName);
+            Long tolerance = toleranceMillis(setup, application);
             if (tolerance != null) {
-                builder.store(setup.database().storeOf(builder.name(), tolerance));
+                builder.store(setup.database().storeOf(builder.name(), tolerance, isDatabase(application, RECORDS)));
             }
             return null;
         };
@@ -59,17 +62,12 @@ final class SpringDatabaseMode {
     }
 
     /** Null when neither the test nor the application wants the mode. */
-    private static @Nullable Long toleranceMillis(NodeSetup setup, ConfigurableEnvironment environment, String hidden) {
+    private static @Nullable Long toleranceMillis(NodeSetup setup, Binder application) {
         Duration ofTest = setup.outageTolerance();
         if (ofTest != null) {
             return ofTest.toMillis();
         }
-        Binder application = new Binder(
-                ConfigurationPropertySources.from(environment.getPropertySources().stream()
-                        .filter(source -> !source.getName().equals(hidden))
-                        .toList()),
-                new PropertySourcesPlaceholdersResolver(environment));
-        if (!application.bind(TYPE, String.class).orElseGet(() -> "").strip().equalsIgnoreCase("database")) {
+        if (!isDatabase(application, TYPE)) {
             return null;
         }
         String text =
@@ -78,5 +76,21 @@ final class SpringDatabaseMode {
             return Group.FOREVER;
         }
         return DurationStyle.detectAndParse(text.isEmpty() ? "2m" : text).toMillis();
+    }
+
+    private static Binder propertiesWithout(ConfigurableEnvironment environment, String hidden) {
+        return new Binder(
+                ConfigurationPropertySources.from(environment.getPropertySources().stream()
+                        .filter(source -> !source.getName().equals(hidden))
+                        .toList()),
+                new PropertySourcesPlaceholdersResolver(environment));
+    }
+
+    private static boolean isDatabase(Binder application, String property) {
+        return application
+                .bind(property, String.class)
+                .orElseGet(() -> "")
+                .strip()
+                .equalsIgnoreCase("database");
     }
 }

@@ -1,0 +1,151 @@
+package io.github.distributedsupervisor.internal.database;
+
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.store.SwitchedRecords;
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prepares this node for the mark that lets the rows own the children. When all listed nodes want that, it has the entries of
+ * the map saved, stops taking children until the next term, and says that it is ready. On the thread of the keeper.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the next turn looks at the result
+final class RowSwitch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RowSwitch.class);
+
+    /** No child starts or wakes during the pause, so a new term ends it after this many leases. */
+    private static final int LEASES_OF_PAUSE = 2;
+
+    private static final long REMINDER_MILLIS = 300_000;
+
+    private enum Step {
+        IDLE,
+        COMPARING,
+        PAUSING,
+        SAVING,
+        READY
+    }
+
+    private final NodeContext context;
+    private final GroupGuard guard;
+    private final Runnable onProgress;
+    private Step step = Step.IDLE;
+    private CompletableFuture<?> work = CompletableFuture.completedFuture(true);
+    private Group list = Group.NONE;
+    private long doubts;
+    private @Nullable Long pausedMillis;
+    private long notBeforeMillis = Long.MIN_VALUE;
+    private long remindAtMillis = Long.MIN_VALUE;
+
+    RowSwitch(NodeContext context, GroupGuard guard, Runnable onProgress) {
+        this.context = context;
+        this.guard = guard;
+        this.onProgress = onProgress;
+    }
+
+    void turn() {
+        SwitchedRecords records = guard.setup.rows();
+        if (records == null) {
+            return;
+        }
+        Standing self = guard.standing();
+        follow(self.row());
+        if (list.marked() || !self.isListed() || !work.isDone()) {
+            return;
+        }
+        if (step != Step.READY && (work.isCompletedExceptionally() || doubts != guard.doubts())) {
+            step = Step.IDLE;
+        }
+        if (guard.rules.mayPrepareMark(self, guard.members().peers(), guard.waitMillis())) {
+            advance(records);
+        } else {
+            remind();
+        }
+    }
+
+    private void follow(Group newest) {
+        if (newest.isSameChange(list)) {
+            return;
+        }
+        if (newest.marked() && !list.marked()) {
+            LOG.info("the rows in the database own the children, so sleeping children take no memory");
+        } else if (isOverdue()) {
+            notBeforeMillis = context.time().millis() + 2 * LEASES_OF_PAUSE * list.leaseMillis();
+        }
+        list = newest;
+        step = Step.IDLE;
+        pausedMillis = null;
+    }
+
+    private void advance(SwitchedRecords records) {
+        if (step == Step.IDLE && (!guard.isAdmitted() || context.time().millis() >= notBeforeMillis)) {
+            doubts = guard.doubts();
+            begin(
+                    Step.COMPARING,
+                    CompletableFuture.runAsync(
+                            () -> compare(records), context.threads().store()));
+        } else if (step == Step.COMPARING || step == Step.PAUSING) {
+            step = Step.PAUSING;
+            pausedMillis =
+                    Objects.requireNonNullElse(pausedMillis, context.time().millis());
+            if (guard.inTermOf(list, records::pause)) {
+                begin(Step.SAVING, guard.setup.sync().flush());
+            }
+        } else if (step == Step.SAVING) {
+            step = Step.READY;
+            guard.readyIn(list);
+            context.directory().exchange();
+        }
+    }
+
+    private void begin(Step next, CompletableFuture<?> itsWork) {
+        step = next;
+        work = itsWork;
+        work.thenRunAsync(onProgress, Runnable::run);
+    }
+
+    private void compare(SwitchedRecords records) {
+        try {
+            records.rows().clearDueTimes();
+            guard.setup.sync().compareEntries(context.directory().partitions().keysWhere((partition, owner) -> true));
+        } catch (Exception e) {
+            LOG.warn("this node cannot prepare cluster.records=database, and tries again: {}", LogText.explain(e));
+            throw new CompletionException(e);
+        }
+    }
+
+    private void remind() {
+        List<String> others = guard.members().peers().stream()
+                .filter(peer -> list.lists(peer.id()) && peer.rows() == Standing.Rows.UNWANTED)
+                .map(peer -> LogText.of(Standing.addressOf(peer.id())))
+                .toList();
+        if (!others.isEmpty() && context.time().millis() >= remindAtMillis) {
+            remindAtMillis = context.time().millis() + REMINDER_MILLIS;
+            LOG.warn(
+                    "this node has distributed-supervisor.cluster.records=database, and the nodes {} have not. All records stay in memory until those are updated or stopped",
+                    others);
+        }
+    }
+
+    /** Whether the next list, with the same nodes, gets the mark. */
+    boolean isComplete(Standing self) {
+        return !self.row().marked()
+                && guard.rules.allSay(Standing.Rows.READY, self, guard.members().peers());
+    }
+
+    /** Whether a new term must end the pause. */
+    boolean isOverdue() {
+        return pausedMillis != null
+                && guard.isAdmitted()
+                && context.time().millis() - pausedMillis > LEASES_OF_PAUSE * list.leaseMillis();
+    }
+}

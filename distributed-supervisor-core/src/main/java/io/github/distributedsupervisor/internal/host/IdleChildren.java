@@ -1,0 +1,95 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.internal.records.RecordChanges;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the children that are to sleep. If sleeping children take no memory, those that have been idle longest also make room
+ * before their time, so that a burst of calls or reminders does not fill the heap. Control thread only, except where noted.
+ */
+public final class IdleChildren {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IdleChildren.class);
+
+    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 3;
+
+    /** An estimate for the objects of a child that is awake, and for the copies of its state. */
+    private static final long CHILD_BYTES = 4_000;
+
+    private static final int COPIES = 5;
+    private static final long LEAST_IDLE_MILLIS = 500;
+
+    private final ChildHost host;
+    private final RecordChanges records;
+    private boolean told;
+    private volatile long room = Long.MAX_VALUE;
+
+    private record Idle(HostedChild child, long millis) {}
+
+    IdleChildren(ChildHost host, RecordChanges records) {
+        this.host = host;
+        this.records = records;
+    }
+
+    /** Whether there is no room to wake many more children. Any thread. */
+    public boolean isCrowded() {
+        return host.maySleep.size() > room;
+    }
+
+    List<HostedChild> find(long now) {
+        List<HostedChild> sleepy = new ArrayList<>();
+        if (records.whyNothingStarts() != null) {
+            return sleepy;
+        }
+        List<Idle> early = new ArrayList<>();
+        long bytes = 0;
+        for (HostedChild child : host.maySleep.values()) {
+            long idleMillis = now - child.touchedMillis;
+            if (idleMillis >= child.record().spec().passivateMillis() && hasNothingToDo(child)) {
+                sleepy.add(child);
+            } else if (records.rowsDecide() && !child.leaving()) {
+                bytes += bytesOf(child);
+                early.add(new Idle(child, idleMillis));
+            }
+        }
+        room = MOST_BYTES / Math.max(CHILD_BYTES, bytes / Math.max(1, early.size()));
+        makeRoom(bytes - MOST_BYTES / 2, early, sleepy);
+        return sleepy;
+    }
+
+    private void makeRoom(long bytes, List<Idle> candidates, List<HostedChild> sleepy) {
+        if (bytes <= 0) {
+            return;
+        }
+        if (!told) {
+            told = true;
+            LOG.info(
+                    "{} children are awake on this node, so the idle ones sleep before their time. A larger heap keeps more of them awake",
+                    candidates.size());
+        }
+        candidates.sort(Comparator.comparingLong(Idle::millis).reversed());
+        long missing = bytes;
+        for (Idle each : candidates) {
+            if (missing > 0 && each.millis() >= LEAST_IDLE_MILLIS && hasNothingToDo(each.child())) {
+                sleepy.add(each.child());
+                missing -= bytesOf(each.child());
+            }
+        }
+    }
+
+    private static long bytesOf(HostedChild child) {
+        return CHILD_BYTES + (long) COPIES * child.record().bytes();
+    }
+
+    private boolean hasNothingToDo(HostedChild child) {
+        return child.is(HostedChild.Stage.RUNNING)
+                && child.mailbox.size() == 0
+                && !child.process().hasTimers()
+                && !child.process().awaitsAnswer()
+                && !host.dueRuns.keepsAwake(child);
+    }
+}

@@ -1,0 +1,67 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Copies records into the map, where they only tell coordinators and callers what is awake. Any thread. */
+final class Hints {
+
+    private static final long PUT_MILLIS = 2_000;
+
+    private final Registry map;
+    private final RowRules rules;
+    private final Timer timer;
+
+    Hints(Registry map, RowRules rules, Timer timer) {
+        this.map = map;
+        this.rules = rules;
+        this.timer = timer;
+    }
+
+    private interface Put {
+        CompletableFuture<Outcome> over(@Nullable ChildRecord expected);
+    }
+
+    /**
+     * Puts a record into the map unless the entry is ahead of it. Goes on until the map answers.
+     *
+     * @param likely the entry that the map probably has
+     */
+    CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
+        ChildRecord numberedByMap = record.withRevision(record.revision() - 1);
+        return replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Records.Condition.NONE));
+    }
+
+    /** Like {@link #publish}, but fails when the map does not answer. */
+    CompletableFuture<Outcome> publishOnce(@Nullable ChildRecord likely, ChildRecord record) {
+        return replace(likely, record, expected -> timer.limit(map.put(record.name(), expected, record), PUT_MILLIS));
+    }
+
+    /** Removes an entry unless it has changed. */
+    CompletableFuture<Outcome> drop(ChildRecord entry) {
+        return timer.limit(map.put(entry.name(), entry, null), PUT_MILLIS);
+    }
+
+    private CompletableFuture<Outcome> replace(@Nullable ChildRecord entry, ChildRecord record, Put put) {
+        if (entry != null && (rules.isAhead(entry, record) || (entry.unreadable() && !entry.isUnreadableInStore()))) {
+            return CompletableFuture.completedFuture(Outcome.of(false, entry));
+        }
+        if (entry != null && entry.revision() >= record.revision() && !ChildRecord.same(entry, record)) {
+            // a replacement would get a revision above that of the entry
+            return drop(entry)
+                    .exceptionallyAsync(unknown -> Outcome.of(false, null), Runnable::run)
+                    .thenComposeAsync(dropped -> replace(null, record, put), Runnable::run);
+        }
+        return put.over(entry)
+                .thenComposeAsync(
+                        outcome -> outcome.applied()
+                                ? CompletableFuture.completedFuture(outcome)
+                                : replace(outcome.current(), record, put),
+                        Runnable::run);
+    }
+}

@@ -1,0 +1,78 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Lets {@link StoreWrites} save the changes of hosts in rows that own their children. */
+final class HostSaves implements BatchStore {
+
+    private final BatchStore reads;
+    private final RowTable table;
+    private final Predicate<StoredChild> writeBack;
+
+    /** @param writeBack gets a record without a row, and tells whether this node runs the child, so that the row will return */
+    HostSaves(BatchStore reads, RowTable table, Predicate<StoredChild> writeBack) {
+        this.reads = reads;
+        this.table = table;
+        this.writeBack = writeBack;
+    }
+
+    @Override
+    public List<WriteResult> saveAll(List<StoredChild> children) {
+        List<Boolean> changed =
+                table.save(children.stream().map(HostSaves::rowOf).toList());
+        return IntStream.range(0, children.size())
+                .mapToObj(i -> changed.get(i) ? WriteResult.SAVED : whyUnchanged(children.get(i)))
+                .toList();
+    }
+
+    private static RowTable.Row rowOf(StoredChild child) {
+        boolean runs = child.phase().equals(Phase.RUNNING.name());
+        return new RowTable.Row(
+                child, runs ? RowRules.NOT_SET : RowRules.dueAt(StoreReader.parse(child.name(), child.content())));
+    }
+
+    /** A child must not stop only because the database has lost its row. */
+    private WriteResult whyUnchanged(StoredChild child) {
+        Version row = reads.versions(List.of(child.name())).get(child.name());
+        if (row == null ? writeBack.test(child) : RowRules.covers(Version.of(child), row)) {
+            throw new IllegalStateException("its row is missing, or a trigger prevents its update");
+        }
+        return WriteResult.SUPERSEDED;
+    }
+
+    @Override
+    public boolean savesTogether() {
+        return reads.savesTogether();
+    }
+
+    @Override
+    public int concurrentWrites() {
+        return reads.concurrentWrites();
+    }
+
+    @Override
+    public Map<String, byte[]> load(Collection<String> names) {
+        return reads.load(names);
+    }
+
+    @Override
+    public Map<String, Version> versions(Collection<String> names) {
+        return reads.versions(names);
+    }
+
+    @Override
+    public Map<String, Version> versions() {
+        throw new UnsupportedOperationException("the table may be larger than the heap");
+    }
+
+    @Override
+    public WriteResult delete(String name) {
+        throw new UnsupportedOperationException("a deletion must name its version");
+    }
+}

@@ -1,0 +1,158 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements of one node on a table in memory, with the conditions of the SQL. The test kit and the simulation use it,
+ * and make each statement atomic.
+ */
+public class MemoryRows implements RowTable {
+
+    private static final Comparator<Head> BY_DUE_TIME =
+            Comparator.comparingLong(Head::dueAt).thenComparing(Head::name);
+
+    private final String node;
+    private final Access access;
+
+    /** The database as one statement sees it. A row that is missing in {@code dueAt} has no due time. */
+    public record Tables(Map<String, StoredChild> children, Map<String, Long> dueAt, Group list) {}
+
+    /** Runs a statement, or fails. */
+    public interface Access {
+        <T> T run(Function<Tables, T> statement);
+    }
+
+    public MemoryRows(String node, Access access) {
+        this.node = node;
+        this.access = access;
+    }
+
+    @Override
+    public List<Boolean> save(List<Row> rows) {
+        return access.run(tables -> rows.stream()
+                .map(row -> maySave(row, versionOf(tables, row.child().name())) && write(tables, row))
+                .toList());
+    }
+
+    protected boolean maySave(Row row, @Nullable Version present) {
+        return present != null && RowRules.covers(Version.of(row.child()), present);
+    }
+
+    @Override
+    public List<Boolean> take(List<Take> takes) {
+        return access.run(tables -> takes.stream()
+                .map(take -> allows(tables.list(), take)
+                        && isAsRead(take, versionOf(tables, take.row().child().name()))
+                        && write(tables, take.row()))
+                .toList());
+    }
+
+    protected boolean allows(Group list, Take take) {
+        return list.marked() && list.lists(node) && (take.term() == ANY_TERM || take.term() == list.term());
+    }
+
+    protected boolean isAsRead(Take take, @Nullable Version present) {
+        return Objects.equals(take.read(), present);
+    }
+
+    private static @Nullable Version versionOf(Tables tables, String name) {
+        StoredChild child = tables.children().get(name);
+        return child == null ? null : Version.of(child);
+    }
+
+    protected boolean write(Tables tables, Row row) {
+        tables.children().put(row.child().name(), row.child());
+        tables.dueAt().put(row.child().name(), row.dueAt());
+        return true;
+    }
+
+    @Override
+    public boolean takesTogether() {
+        return true;
+    }
+
+    @Override
+    public List<Head> heads(Phase phase, Head after, long dueBy, int limit) {
+        return access.run(tables -> inPhase(tables, phase)
+                .map(child -> new Head(
+                        child.name(),
+                        child.incarnation(),
+                        child.revision(),
+                        tables.dueAt().getOrDefault(child.name(), RowRules.NOT_SET)))
+                .filter(head -> BY_DUE_TIME.compare(head, after) > 0 && head.dueAt() <= dueBy)
+                .sorted(BY_DUE_TIME)
+                .limit(limit)
+                .toList());
+    }
+
+    private static Stream<StoredChild> inPhase(Tables tables, Phase phase) {
+        return tables.children().values().stream().filter(child -> child.phase().equals(phase.name()));
+    }
+
+    @Override
+    public void setDue(List<Head> heads) {
+        ifUnchanged(heads, (tables, head) -> tables.dueAt().put(head.name(), head.dueAt()));
+    }
+
+    @Override
+    public void delete(List<Head> heads) {
+        ifUnchanged(heads, (tables, head) -> {
+            tables.children().remove(head.name());
+            tables.dueAt().remove(head.name());
+        });
+    }
+
+    private void ifUnchanged(List<Head> heads, BiConsumer<Tables, Head> change) {
+        access.run(tables -> {
+            for (Head head : heads) {
+                Version row = versionOf(tables, head.name());
+                if (row != null && row.incarnation() == head.incarnation() && row.revision() == head.revision()) {
+                    change.accept(tables, head);
+                }
+            }
+            return heads;
+        });
+    }
+
+    @Override
+    public boolean continues(Group list) {
+        return access.run(tables -> tables.list().continues(list));
+    }
+
+    @Override
+    public List<String> sleeping(SleepingChildren.Filter filter, String after, int limit) {
+        return select(filter, after, limit).stream().map(StoredChild::name).toList();
+    }
+
+    @Override
+    public Count count(SleepingChildren.Filter filter, String after, int limit) {
+        List<StoredChild> found = select(filter, after, limit);
+        return new Count(
+                found.stream().collect(Collectors.groupingBy(StoredChild::type, Collectors.counting())),
+                found.isEmpty() ? "" : found.get(found.size() - 1).name());
+    }
+
+    private List<StoredChild> select(SleepingChildren.Filter filter, String after, int limit) {
+        return access.run(tables -> inPhase(tables, Phase.PASSIVE)
+                .filter(child -> child.name().compareTo(after) > 0
+                        && child.name().startsWith(filter.prefix())
+                        && child.name().contains(filter.contains()))
+                .filter(child -> filter.type() == null || filter.type().equals(child.type()))
+                .sorted(Comparator.comparing(StoredChild::name))
+                .limit(limit)
+                .toList());
+    }
+}

@@ -1,0 +1,348 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the row of each child decide who owns it. The map has only the children that are awake, as hints, and it keeps the
+ * changes of their hosts while the database is down. {@code docs/design/rows.md} has the rules.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // saves are repeated, and the map is repaired
+public class RowRecords extends RecordsInMap {
+
+    /** A take can commit after its node has given it up, so the map is repaired regularly. */
+    private static final int REPAIR_SWEEPS = 15;
+
+    /** How long a running child waits for the map, so that operators read their own changes. */
+    private static final long RUNNING_MILLIS = 100;
+
+    /** Counting takes at most a twentieth of the time. */
+    private static final int COUNT_PAUSES = 19;
+
+    private final RowParts parts;
+    private final StoreWrites writes;
+    private final Timer timer;
+    private final RowRepair repair;
+    private final Takes takes;
+    private final DueRows due;
+    private final SleepingRows sleeping;
+    private final Chore repairOwn;
+    private final List<Chore> frequent;
+    private final List<Chore> rare;
+    private volatile @Nullable RowNode node;
+    private long sweeps;
+
+    /**
+     * What the rows need beside the store.
+     *
+     * @param chores runs work that waits for the store and the map
+     */
+    public record Setup(RowTable table, RowRules rules, Executor chores, long sweepMillis) {}
+
+    /** Needs {@link #attach} before its first use. */
+    public RowRecords(Registry map, StoreSync.Setup store, Setup setup) {
+        super(map);
+        this.timer = store.timer();
+        Rows rows =
+                new Rows(store, setup.table(), map.localMember().getAddress().toString(), this::writesBack);
+        this.writes = rows.writes;
+        this.parts = new RowParts(
+                map,
+                new Hints(map, setup.rules(), timer),
+                rows,
+                setup.rules(),
+                () -> Objects.requireNonNull(node),
+                store.time(),
+                setup.sweepMillis());
+        this.repair = new RowRepair(parts);
+        this.takes = new Takes(parts, repair, timer);
+        this.due = new DueRows(parts);
+        this.sleeping = new SleepingRows(parts);
+        Chore.Setup chores = new Chore.Setup(
+                setup.chores(), timer, store.time(), () -> parts.node().isActive() && !writes.isUnavailable());
+        this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
+            restore(parts.node().ownPartitions());
+            return false;
+        });
+        this.frequent = List.of(
+                new Chore("take sleeping children out of its memory", chores, 0, () -> {
+                    repair.repairNoted();
+                    return false;
+                }),
+                new Chore("load the children that are due", chores, 2, due::loadDue),
+                new Chore("set the due times of rows", chores, 0, () -> due.fill(Phase.PASSIVE)),
+                new Chore("count the sleeping children", chores, COUNT_PAUSES, sleeping::countNext));
+        this.rare = List.of(
+                repairOwn,
+                new Chore(
+                        "delete the rows of removed children",
+                        chores,
+                        1,
+                        () -> due.fill(Phase.REMOVED) || due.purge()));
+    }
+
+    public void attach(RowNode attached) {
+        node = attached;
+    }
+
+    private boolean writesBack(StoredChild withoutRow) {
+        boolean hosted = parts.node().hosted(withoutRow.name()) != null;
+        if (hosted) {
+            repair.note(withoutRow.name());
+        }
+        return hosted;
+    }
+
+    // ---- reads
+
+    @Override
+    public CompletableFuture<@Nullable ChildRecord> read(String name) {
+        // in an outage, nothing can have been taken that the map does not know of
+        boolean trusted = parts.node().isActive() || writes.isUnavailable();
+        return map.read(name)
+                .thenComposeAsync(
+                        entry -> trusted && entry != null && parts.hasMemberAsHost(entry)
+                                ? CompletableFuture.completedFuture(entry)
+                                : takes.confirm(name, entry),
+                        Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable ChildRecord> hint(String name) {
+        return map.read(name)
+                .thenComposeAsync(
+                        entry -> {
+                            if (entry == null || RowRules.rests(entry)) {
+                                return CompletableFuture.completedFuture(null);
+                            }
+                            boolean refuses = entry.host() == null
+                                    && (entry.phase() != Phase.RELEASED
+                                            || entry.spec().notes().suspended());
+                            return refuses && !writes.isUnavailable()
+                                    ? takes.confirm(name, entry)
+                                    : CompletableFuture.completedFuture(entry);
+                        },
+                        Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name) {
+        return RepeatedRead.of(() -> read(name), timer);
+    }
+
+    @Override
+    public List<ChildRecord> inPartitions(Set<Object> partitionKeys) {
+        return repair.noteResting(map.inPartitions(partitionKeys));
+    }
+
+    @Override
+    public List<ChildRecord> named(Set<String> names) {
+        return repair.noteResting(map.named(names));
+    }
+
+    @Override
+    public Optional<SleepingChildren> sleeping() {
+        return Optional.of(sleeping);
+    }
+
+    // ---- changes of hosts
+
+    @Override
+    public CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
+        ChildRecord before = Objects.requireNonNullElse(expected, update);
+        ChildRecord next = ChildRecord.same(before, update) ? before : Registry.resultOf(before, update);
+        return writes.save(next, waitFor(before, next))
+                .thenComposeAsync(
+                        result -> switch (result) {
+                            case SAVED -> afterSave(before, next);
+                            case SUPERSEDED -> {
+                                repair.note(next.name());
+                                yield CompletableFuture.completedFuture(Outcome.of(false, before));
+                            }
+                            case UNKNOWN, REFUSED -> withoutRow(before, next);
+                        },
+                        Runnable::run);
+    }
+
+    /** The caller of a first start is told that the child is stored. A later start has been stored with its claim. */
+    private static Wait waitFor(ChildRecord before, ChildRecord next) {
+        if (next.established() && !before.established()) {
+            return Wait.UNTIL_DECIDED;
+        }
+        return next.runsAgainAfter(before) ? Wait.NOT_AT_ALL : Wait.BRIEFLY;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a change of the state alone keeps the object
+    private CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
+        Outcome saved = Outcome.of(true, next).stored(true);
+        boolean runsOn = next.continuesRunOf(before);
+        if (runsOn && next.spec() == before.spec()) {
+            return CompletableFuture.completedFuture(saved);
+        }
+        if (RowRules.rests(next)) {
+            sleeping.changed();
+        }
+        return timer.within(
+                        runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS,
+                        parts.hints().publish(before, next))
+                .thenApplyAsync(inTime -> saved, Runnable::run);
+    }
+
+    /** Goes on when the map has the change. If the map is silent, the row may still come first. */
+    private CompletableFuture<Outcome> withoutRow(ChildRecord before, ChildRecord next) {
+        CompletableFuture<Outcome> result = parts.hints()
+                .publish(before, next)
+                .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
+        timer.unlessDone(result, Takes.MAP_MILLIS, () -> {
+            CompletableFuture<Boolean> stored = whenStored(next);
+            stored.thenAcceptAsync(
+                    saved -> result.complete(
+                            Outcome.of(saved, saved ? next : before).stored(saved)),
+                    Runnable::run);
+            result.whenCompleteAsync((outcome, failure) -> stored.complete(false), Runnable::run);
+        });
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> whenStored(ChildRecord record) {
+        return writes.isSaved(record, Wait.UNTIL_DECIDED);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> saveLast(ChildRecord last) {
+        return CompletableFuture.failedFuture(new IllegalStateException("each change reaches the row without the map"));
+    }
+
+    @Override
+    public void saveState(ChildRecord record, byte[] state, long now) {
+        // it was saved when the child was fenced
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isReplaced(ChildRecord own) {
+        return map.read(own.name())
+                .thenComposeAsync(entry -> takes.confirm(own.name(), entry), Runnable::run)
+                .thenApplyAsync(
+                        valid -> {
+                            if (valid == null || valid.revision() < own.revision()) {
+                                parts.hints().publish(valid, own);
+                                repair.note(own.name());
+                            }
+                            return valid != null && valid.revision() - own.revision() >= RowRules.LEAP / 2;
+                        },
+                        Runnable::run);
+    }
+
+    // ---- takes
+
+    @Override
+    public CompletableFuture<Outcome> compareAndSet(
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        return create(expected, update, condition)
+                .exceptionallyAsync(unknown -> Outcome.of(false, expected), Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
+        sleeping.changed();
+        return takes.take(previous, created);
+    }
+
+    @Override
+    public boolean mayTakeAtOnce(@Nullable ChildRecord record) {
+        return !parts.rules().mayRunElsewhere(record, parts.node().self())
+                && parts.node().isActive();
+    }
+
+    @Override
+    public @Nullable String whyNothingStarts() {
+        StoreProbe.Outage outage = writes.probe.outage();
+        return outage == null
+                ? null
+                : "no child can wake or move while the database does not answer: " + LogText.explain(outage.cause());
+    }
+
+    @Override
+    public void purge(ChildRecord tombstone) {
+        repair.note(tombstone.name()); // its row is deleted when it is due
+    }
+
+    // ---- the store
+
+    @Override
+    public boolean isStored() {
+        return true;
+    }
+
+    @Override
+    public boolean rowsDecide() {
+        return true;
+    }
+
+    @Override
+    public void checkStore() {
+        writes.check();
+        frequent.forEach(Chore::begin);
+        if (++sweeps % REPAIR_SWEEPS == 0) {
+            rare.forEach(Chore::begin);
+        }
+    }
+
+    /** Looks in the background for children that a dropped node has released. */
+    public void repairSoon() {
+        repairOwn.begin();
+    }
+
+    @Override
+    public NodeReport.Store storeReport() {
+        return writes.report();
+    }
+
+    @Override
+    public int restore(Set<Object> partitionKeys) {
+        return repair.repairPartitions(List.copyOf(partitionKeys));
+    }
+
+    @Override
+    public void reloadUnreadable(List<ChildRecord> placeholders) {
+        placeholders.forEach(placeholder -> repair.note(placeholder.name()));
+    }
+
+    @Override
+    public boolean needsWriteBack() {
+        return writes.losses().needsWriteBack();
+    }
+
+    @Override
+    public void writeBack(Set<Object> partitionKeys) {
+        long losses = writes.losses().count();
+        restore(partitionKeys);
+        writes.losses().writtenBack(losses);
+    }
+
+    /** Reports that the database has lost confirmed changes, and what shows it. */
+    public void wentBack(String evidence) {
+        writes.losses().found(evidence);
+    }
+
+    /** Prepares the table before the rows begin to own the children. Blocks. */
+    public void clearDueTimes() {
+        due.clear();
+    }
+}

@@ -1,0 +1,86 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements of one node when the rows own the children. Each commits by itself. An exception leaves all its results
+ * unknown. Results are in the order of the arguments, whose names differ. Any thread; the methods block.
+ */
+public interface RowTable {
+
+    /** Stands for a take that does not depend on the term. */
+    long ANY_TERM = -1;
+
+    /**
+     * What a statement writes.
+     *
+     * @param dueAt see {@link RowRules#dueAt}
+     */
+    record Row(StoredChild child, long dueAt) {}
+
+    /**
+     * A change by somebody other than the host.
+     *
+     * @param read the version that the row must have; null when there must be no row
+     * @param term the term that the list must have
+     */
+    record Take(Row row, BatchStore.@Nullable Version read, long term) {}
+
+    /** A row without its content. */
+    record Head(String name, long incarnation, long revision, long dueAt) {
+
+        /** Comes before all rows that are due at this time or later. */
+        static Head before(long dueAt) {
+            return new Head("", 0, 0, dueAt);
+        }
+
+        Head withDueAt(long newDueAt) {
+            return new Head(name, incarnation, revision, newDueAt);
+        }
+    }
+
+    /**
+     * The numbers of some sleeping children.
+     *
+     * @param last the greatest name that was counted; empty when there was none
+     */
+    record Count(Map<String, Long> byType, String last) {
+
+        long total() {
+            return byType.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
+
+    /** Replaces the rows whose incarnations and revisions are not higher. Inserts none, and ignores the list of nodes. */
+    List<Boolean> save(List<Row> rows);
+
+    /** Writes the rows that are as they were read, if the list has its mark and names this node. */
+    List<Boolean> take(List<Take> takes);
+
+    /** Whether several takes cost less than a call for each. Does not block. */
+    boolean takesTogether();
+
+    /** The next rows in this phase that are due by this time, ordered by their due times and names. */
+    List<Head> heads(Phase phase, Head after, long dueBy, int limit);
+
+    /** Sets the due times of the rows that still have these versions. */
+    void setDue(List<Head> heads);
+
+    /** Deletes the rows that still have these versions. */
+    void delete(List<Head> heads);
+
+    /** Whether the list of nodes {@linkplain Group#continues continues} this one. */
+    boolean continues(Group list);
+
+    /** The next names of sleeping children, in the order of their characters. */
+    List<String> sleeping(SleepingChildren.Filter filter, String after, int limit);
+
+    /** Counts what {@link #sleeping} would return. */
+    Count count(SleepingChildren.Filter filter, String after, int limit);
+}

@@ -1,0 +1,161 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reaches the rows with time limits, and fails at once while the database is known to be down. Any thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // each step completes the result
+final class Rows {
+
+    static final int PAGE = 1_000;
+
+    private static final int READ_TOGETHER = 32;
+    private static final int TOGETHER = 100;
+    private static final long BRIEF_MILLIS = 1_500;
+    private static final long CALL_MILLIS = 10_000;
+
+    final StoreWrites writes;
+
+    private final BatchStore store;
+    private final RowTable table;
+    private final Timer timer;
+    private final String node;
+    private final Batches<String, Optional<ChildRecord>> reads;
+    private final Batches<RowTable.Take, Boolean> takes;
+
+    /** @param writeBack see {@link HostSaves} */
+    Rows(StoreSync.Setup setup, RowTable table, String node, Predicate<StoredChild> writeBack) {
+        this.store = new HostSaves((BatchStore) setup.store(), table, writeBack);
+        this.table = table;
+        this.timer = setup.timer();
+        this.node = node;
+        this.writes = new StoreWrites(
+                new StoreSync.Setup(store, setup.threads(), timer, setup.time(), setup.onWentBack()), null, node);
+        this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
+        int lightest = table.takesTogether() ? Batches.FULL / TOGETHER : Batches.FULL;
+        this.takes = new Batches<>(
+                timer,
+                take -> Math.max(lightest, take.row().child().content().length),
+                all -> call(() -> table.take(all)));
+    }
+
+    /** An unreadable row gives a placeholder. */
+    CompletableFuture<Optional<ChildRecord>> read(String name) {
+        return explained(reads.add(name), "cannot read child '" + name + "' from the database");
+    }
+
+    private List<Optional<ChildRecord>> readAll(List<String> names) {
+        Map<String, byte[]> contents = store.load(names);
+        return names.stream()
+                .map(name -> Optional.ofNullable(contents.get(name)).map(content -> StoreReader.parse(name, content)))
+                .toList();
+    }
+
+    CompletableFuture<Boolean> take(@Nullable ChildRecord read, ChildRecord next, long term) {
+        return explained(
+                takes.add(new RowTable.Take(RowRules.rowOf(next), read == null ? null : Version.of(read), term)),
+                "has no confirmation that the database has saved child '" + next.name()
+                        + "', so look it up before you try again");
+    }
+
+    private <T> CompletableFuture<T> explained(CompletableFuture<T> result, String what) {
+        return result.exceptionallyComposeAsync(
+                failure -> CompletableFuture.failedFuture(new RecordStoreException(
+                        "node " + node + " " + what + ": " + LogText.explain(failure), failure)),
+                Runnable::run);
+    }
+
+    private <T> CompletableFuture<T> call(Supplier<T> statement) {
+        StoreProbe.Outage outage = writes.probe.outage();
+        if (outage != null) {
+            return CompletableFuture.failedFuture(outage.cause());
+        }
+        CompletableFuture<T> result = new CompletableFuture<>();
+        writes.calls.<T>call(CALL_MILLIS, same -> statement.get(), (value, failure) -> {
+            if (value == null) {
+                writes.probe.ask();
+                result.completeExceptionally(Objects.requireNonNull(failure));
+            } else {
+                writes.probe.heard();
+                result.complete(value);
+            }
+        });
+        timer.unlessDone(result, BRIEF_MILLIS, () -> failIfSilent(result));
+        return result;
+    }
+
+    private void failIfSilent(CompletableFuture<?> result) {
+        writes.probe
+                .ask()
+                .thenAcceptAsync(
+                        noAnswer -> {
+                            if (noAnswer != null) {
+                                result.completeExceptionally(noAnswer);
+                            }
+                        },
+                        Runnable::run);
+    }
+
+    // ---- these block, and fail with a RecordStoreException
+
+    <T> T query(Function<RowTable, T> statement) {
+        return writes.reader().await(call(() -> statement.apply(table)));
+    }
+
+    void change(List<RowTable.Head> heads, BiConsumer<RowTable, List<RowTable.Head>> statement) {
+        for (List<RowTable.Head> some : split(heads, TOGETHER)) {
+            query(same -> {
+                statement.accept(table, some);
+                return true;
+            });
+        }
+    }
+
+    Map<String, Version> versions(Collection<String> names) {
+        return names.isEmpty() ? Map.of() : query(same -> store.versions(names));
+    }
+
+    /** Passes on the rows of a phase that are due in this period, page by page, while the receiver returns true. */
+    void pages(Phase phase, long dueFrom, long dueBy, Predicate<List<RowTable.Head>> receiver) {
+        List<RowTable.Head> page = List.of(RowTable.Head.before(dueFrom));
+        do {
+            RowTable.Head after = page.get(page.size() - 1);
+            page = query(same -> table.heads(phase, after, dueBy, PAGE));
+        } while (receiver.test(page) && page.size() == PAGE);
+    }
+
+    /** Passes on the records that exist, a few megabytes at a time, while the receiver returns true. */
+    void load(Collection<String> names, Predicate<List<ChildRecord>> receiver) {
+        StoreReader reader = writes.reader();
+        Portions<String> portions = new Portions<>(names, TOGETHER);
+        for (boolean wanted = true; wanted && portions.hasNext(); ) {
+            List<ChildRecord> records = List.copyOf(reader.load(portions.next()).values());
+            records.forEach(record -> portions.count(record.bytes()));
+            wanted = receiver.test(records);
+        }
+    }
+
+    static <T> List<List<T>> split(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+                .toList();
+    }
+}

@@ -1,0 +1,102 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and counts the sleeping children in the table. */
+final class SleepingRows implements SleepingChildren {
+
+    private static final int MOST_IN_TOTAL = 100_000;
+    private static final int COUNTED_AT_ONCE = 10_000;
+
+    /** The coordinator of this name counts. */
+    private static final String COUNTER = "sleeping";
+
+    private final RowParts parts;
+    private final Rows rows;
+    private final Map<String, Long> round = new HashMap<>();
+    private final AtomicBoolean changed = new AtomicBoolean(true);
+
+    private String countedUpTo = "";
+    private boolean hurries;
+    private volatile @Nullable Map<String, Long> complete;
+    private volatile Map<String, Long> partial = Map.of();
+
+    SleepingRows(RowParts parts) {
+        this.parts = parts;
+        this.rows = parts.rows();
+    }
+
+    @Override
+    public List<String> names(Filter filter, String after, int limit) {
+        return search(table -> table.sleeping(filter, after, limit));
+    }
+
+    @Override
+    public long total(Filter filter) {
+        return search(table -> table.count(filter, "", MOST_IN_TOTAL)).total();
+    }
+
+    /** Searches take turns, so that they leave connections for the children. */
+    private synchronized <T> T search(Function<RowTable, T> statement) {
+        return rows.query(statement);
+    }
+
+    @Override
+    public void forEach(Consumer<List<ChildRecord>> action) {
+        List<String> page = List.of("");
+        do {
+            page = names(Filter.ALL, page.get(page.size() - 1), Rows.PAGE);
+            rows.load(page, records -> {
+                action.accept(records);
+                return true;
+            });
+        } while (page.size() == Rows.PAGE);
+    }
+
+    @Override
+    public Map<String, Long> counts() {
+        return parts.node().isActive() ? Objects.requireNonNullElse(complete, partial) : Map.of();
+    }
+
+    /** Notes that a child may have fallen asleep or woken. */
+    void changed() {
+        changed.set(true);
+    }
+
+    /** Counts the next rows. Returns whether more should follow soon, because the numbers are outdated. One thread at a time. */
+    boolean countNext() {
+        if (!parts.inPartitions(parts.node().ownPartitions()).test(COUNTER)) {
+            complete = null;
+            beginRound();
+            return false;
+        }
+        if (countedUpTo.isEmpty()) {
+            hurries = changed.getAndSet(false) || complete == null;
+        }
+        RowTable.Count count = search(table -> table.count(Filter.ALL, countedUpTo, COUNTED_AT_ONCE));
+        count.byType().forEach((type, number) -> round.merge(type, number, Long::sum));
+        partial = Map.copyOf(round);
+        countedUpTo = count.last();
+        if (count.total() < COUNTED_AT_ONCE) {
+            complete = partial;
+            beginRound();
+            return false;
+        }
+        return hurries || changed.get();
+    }
+
+    private void beginRound() {
+        round.clear();
+        partial = Map.of();
+        countedUpTo = "";
+    }
+}

@@ -1,0 +1,168 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads records for certain, and makes the changes that do not come from a child's host. The row decides first. Any thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // the map is repaired if a copy does not arrive
+final class Takes {
+
+    /** After this time a change goes on without the map. */
+    static final long MAP_MILLIS = 1_000;
+
+    private final RowParts parts;
+    private final RowRepair repair;
+    private final Timer timer;
+    private final Batches<ChildRecord, Optional<Long>> questions;
+    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+
+    /** @param valid the entry if that is ahead of the row, otherwise the row */
+    private record Found(
+            @Nullable ChildRecord row, @Nullable ChildRecord valid) {}
+
+    Takes(RowParts parts, RowRepair repair, Timer timer) {
+        this.parts = parts;
+        this.repair = repair;
+        this.timer = timer;
+        this.questions = new Batches<>(
+                timer,
+                record -> Batches.FULL / Rows.PAGE,
+                records -> parts.node().termsWithoutHost(records));
+    }
+
+    /** The valid record of a name whose entry was just read. Corrects the entry. */
+    CompletableFuture<@Nullable ChildRecord> confirm(String name, @Nullable ChildRecord entry) {
+        return find(name, entry).thenApplyAsync(Found::valid, Runnable::run);
+    }
+
+    private CompletableFuture<Found> find(String name) {
+        return parts.map().read(name).thenComposeAsync(entry -> find(name, entry), Runnable::run);
+    }
+
+    private CompletableFuture<Found> find(String name, @Nullable ChildRecord entry) {
+        return parts.rows()
+                .read(name)
+                .thenApplyAsync(
+                        row -> row.map(found -> compare(entry, found)).orElseGet(() -> withoutRow(entry)),
+                        Runnable::run);
+    }
+
+    private Found compare(@Nullable ChildRecord entry, ChildRecord row) {
+        if (entry != null && (parts.isAhead(entry, row) || (entry.unreadable() && !entry.isUnreadableInStore()))) {
+            return new Found(row, entry);
+        }
+        if (!row.unreadable() && (entry == null ? !RowRules.rests(row) : !ChildRecord.same(entry, row))) {
+            parts.hints().publish(entry, row);
+        }
+        return new Found(row, row);
+    }
+
+    private Found withoutRow(@Nullable ChildRecord entry) {
+        if (entry != null && entry.live()) {
+            repair.note(entry.name());
+            throw new IllegalStateException("child '" + entry.name() + "' has no row, and the cause is not known yet");
+        }
+        return new Found(null, null);
+    }
+
+    /** Changes a record if it is still the valid one, and no other node can run its child. Fails if the outcome is unknown. */
+    CompletableFuture<Outcome> take(@Nullable ChildRecord expected, ChildRecord update) {
+        String name = update.requireWhole().name();
+        if (!underWay.add(name)) {
+            return refused(expected);
+        }
+        // only a host can be ahead of its row, so other records need no second read
+        boolean likelyTheRow = expected == null || (expected.host() == null && expected.revision() >= RowRules.LEAP);
+        return CompletableFuture.completedFuture(likelyTheRow)
+                .thenComposeAsync(
+                        direct -> direct
+                                ? write(new Found(expected, expected), update, RowTable.ANY_TERM)
+                                : refused(expected),
+                        Runnable::run)
+                .thenComposeAsync(
+                        outcome -> outcome.applied()
+                                ? CompletableFuture.completedFuture(outcome)
+                                : readAndTake(expected, update),
+                        Runnable::run)
+                .whenCompleteAsync(
+                        (outcome, failure) -> {
+                            underWay.remove(name);
+                            if (failure != null) {
+                                repair.note(name);
+                            }
+                        },
+                        Runnable::run);
+    }
+
+    private CompletableFuture<Outcome> readAndTake(@Nullable ChildRecord expected, ChildRecord update) {
+        return find(update.name())
+                .thenComposeAsync(
+                        found -> {
+                            ChildRecord row = found.row();
+                            if (row != null && row.changeId().equals(update.changeId())) {
+                                // a repeated statement has met its first attempt, and only a write waits for a
+                                // synchronous replica
+                                return commit(found, row, RowTable.ANY_TERM);
+                            }
+                            return ChildRecord.same(found.valid(), expected)
+                                    ? takeFromHost(found, update)
+                                    : refused(found.valid());
+                        },
+                        Runnable::run);
+    }
+
+    private CompletableFuture<Outcome> takeFromHost(Found found, ChildRecord update) {
+        ChildRecord valid = found.valid();
+        String self = parts.node().self();
+        if (valid == null || valid.host() == null) {
+            return write(found, update, RowTable.ANY_TERM);
+        }
+        if (parts.rows().writes.isWaiting(valid.name()) || (parts.hasMemberAsHost(valid) && !valid.hostedBy(self))) {
+            return refused(valid);
+        }
+        if (!parts.rules().mayRunElsewhere(valid, self)) {
+            return write(found, update, RowTable.ANY_TERM);
+        }
+        return questions
+                .add(valid)
+                .thenComposeAsync(
+                        term -> term.isPresent() ? write(found, update, term.get()) : refused(valid), Runnable::run);
+    }
+
+    private CompletableFuture<Outcome> write(Found found, ChildRecord update, long term) {
+        return commit(
+                found, parts.rules().taken(found.valid(), update, parts.node().lowestIncarnation()), term);
+    }
+
+    private CompletableFuture<Outcome> commit(Found found, ChildRecord next, long term) {
+        ChildRecord before = found.valid();
+        return parts.rows()
+                .take(found.row(), next, term)
+                .thenComposeAsync(
+                        written -> {
+                            if (!written) {
+                                return refused(before);
+                            }
+                            parts.rows().writes.losses().saved(next);
+                            return timer.within(
+                                            MAP_MILLIS,
+                                            parts.hints()
+                                                    .publish(
+                                                            before != null && parts.needsEntry(before) ? before : null,
+                                                            next))
+                                    .thenApplyAsync(
+                                            inTime -> Outcome.of(true, next).stored(true), Runnable::run);
+                        },
+                        Runnable::run);
+    }
+
+    private static CompletableFuture<Outcome> refused(@Nullable ChildRecord current) {
+        return CompletableFuture.completedFuture(Outcome.of(false, current));
+    }
+}

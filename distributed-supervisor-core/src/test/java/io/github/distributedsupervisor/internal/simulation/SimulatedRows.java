@@ -1,0 +1,91 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.MemoryRows;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one node's children. A change reads the list when it begins and its row when it commits, which may be late. */
+final class SimulatedRows extends MemoryRows {
+
+    private final SimulatedNode node;
+    private final Simulation simulation;
+    private Group listAtBeginning = Group.NONE;
+
+    SimulatedRows(SimulatedNode node, Simulation simulation, SimulatedDatabase.Client client) {
+        super(node.groupId(), client);
+        this.node = node;
+        this.simulation = simulation;
+    }
+
+    @Override
+    public List<Boolean> save(List<Row> rows) {
+        List<Boolean> saved = change(() -> super.save(rows));
+        return simulation.uses(Mitigation.ROW_CONFIRMS) ? saved : Collections.nCopies(rows.size(), true);
+    }
+
+    @Override
+    public List<Boolean> take(List<Take> takes) {
+        return change(() -> super.take(takes));
+    }
+
+    private List<Boolean> change(Supplier<List<Boolean>> statement) {
+        continues(Group.NONE); // fails without a connection
+        Group list = simulation.database.row();
+        Supplier<List<Boolean>> commit = () -> {
+            listAtBeginning = list;
+            return statement.get();
+        };
+        int luck = simulation.calm() ? 100 : simulation.random.nextInt(100);
+        if (luck == 0) {
+            simulation.after(simulation.between(0, 6_000), () -> simulation.database.onServer(commit));
+            throw SimulatedTransport.NO_ANSWER;
+        }
+        List<Boolean> results = commit.get();
+        if (luck == 1) {
+            throw SimulatedTransport.NO_ANSWER;
+        }
+        return luck == 2 ? commit.get() : results; // as after a broken connection
+    }
+
+    @Override
+    protected boolean maySave(Row row, @Nullable Version present) {
+        return super.maySave(row, present)
+                || (present == null
+                        ? !simulation.uses(Mitigation.SAVE_NEVER_INSERTS)
+                        : !simulation.uses(Mitigation.SAVE_COVERS));
+    }
+
+    @Override
+    protected boolean allows(Group list, Take take) {
+        return super.allows(listAtBeginning, take) || !simulation.uses(Mitigation.TAKE_IN_TERM);
+    }
+
+    @Override
+    protected boolean isAsRead(Take take, @Nullable Version present) {
+        return super.isAsRead(take, present) || !simulation.uses(Mitigation.TAKE_AS_READ);
+    }
+
+    @Override
+    protected boolean write(Tables tables, Row row) {
+        simulation.trace(
+                node,
+                "writes the row",
+                row.child().name(),
+                row.child().phase(),
+                row.child().incarnation(),
+                row.child().revision());
+        return super.write(tables, row);
+    }
+
+    @Override
+    public List<Head> heads(Phase phase, Head after, long dueBy, int limit) {
+        return simulation.uses(phase == Phase.PASSIVE ? Mitigation.POLL : Mitigation.REPAIR)
+                ? super.heads(phase, after, dueBy, limit)
+                : List.of();
+    }
+}

@@ -1,0 +1,166 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Take;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.springframework.jdbc.core.RowMapper;
+
+/** The rows of one supervisor as the owners of its children. */
+final class JdbcRowTable implements RowTable {
+
+    /** A search of an operator may have to read all names. */
+    private static final int SEARCH_SECONDS = 5;
+
+    /** Comes after each character of a name. */
+    private static final String LAST_CHARACTER = "\u007f";
+
+    private final OwnedRowWrites writes;
+    private final Statements statements;
+    private final Owner owner;
+    private final String table;
+    private final boolean postgres;
+
+    JdbcRowTable(OwnedRowWrites writes) {
+        this.writes = writes;
+        this.statements = writes.statements();
+        this.owner = writes.owner();
+        this.table = writes.tables().child();
+        this.postgres = statements.dialect() == Dialect.POSTGRESQL;
+    }
+
+    @Override
+    public List<Boolean> save(List<Row> rows) {
+        return writes.save(rows);
+    }
+
+    @Override
+    public List<Boolean> take(List<Take> takes) {
+        return writes.take(takes);
+    }
+
+    @Override
+    public boolean takesTogether() {
+        return writes.hasArrays();
+    }
+
+    @Override
+    public List<Head> heads(Phase phase, Head after, long dueBy, int limit) {
+        String sql = "SELECT child_name, incarnation, revision, due_at FROM " + table + Owner.WHERE
+                + " AND phase = ? AND due_at <= ? AND "
+                + (postgres
+                        ? "due_at >= 0 AND (due_at, child_name) > (?, ?)"
+                        : "due_at >= ? AND (due_at > ? OR child_name > ?)")
+                + " ORDER BY phase, cluster_name, supervisor_name, due_at, child_name LIMIT " + limit;
+        return statements
+                .of(Purpose.READ)
+                .query(
+                        sql,
+                        (row, number) -> new Head(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)),
+                        owner.key(),
+                        phase.name(),
+                        dueBy,
+                        Collections.nCopies(postgres ? 1 : 2, after.dueAt()),
+                        after.name());
+    }
+
+    @Override
+    public void setDue(List<Head> heads) {
+        ifUnchanged("UPDATE " + table + " SET due_at = " + byName(heads), pairs(heads, Head::dueAt), heads);
+    }
+
+    @Override
+    public void delete(List<Head> heads) {
+        ifUnchanged("DELETE FROM " + table, List.of(), heads);
+    }
+
+    private void ifUnchanged(String change, List<?> values, List<Head> heads) {
+        String sql = change + Owner.WHERE + " AND child_name IN (?" + ", ?".repeat(heads.size() - 1)
+                + ") AND incarnation = " + byName(heads) + " AND revision = " + byName(heads);
+        statements
+                .of(Purpose.WRITE)
+                .write(
+                        sql,
+                        values,
+                        owner.key(),
+                        heads.stream().map(Head::name).toList(),
+                        pairs(heads, Head::incarnation),
+                        pairs(heads, Head::revision));
+    }
+
+    /** An expression with another number for each row. */
+    private String byName(List<Head> heads) {
+        return "CASE child_name"
+                + (statements.dialect() == Dialect.H2 ? " WHEN ? THEN CAST(? AS BIGINT)" : " WHEN ? THEN ?")
+                        .repeat(heads.size())
+                + " END";
+    }
+
+    private static List<?> pairs(List<Head> heads, Function<Head, Long> number) {
+        return heads.stream()
+                .map(head -> List.of(head.name(), number.apply(head)))
+                .toList();
+    }
+
+    @Override
+    public boolean continues(Group list) {
+        String sql =
+                "SELECT 1 FROM " + writes.tables().group() + Owner.WHERE + " AND term = ? AND nodes = ? AND beat >= ?";
+        return statements.of(Purpose.READ).exists(sql, owner.key(), list.term(), list.list(), list.beat());
+    }
+
+    @Override
+    public List<String> sleeping(SleepingChildren.Filter filter, String after, int limit) {
+        return search("#", (row, number) -> row.getString(1), filter, after, limit);
+    }
+
+    @Override
+    public Count count(SleepingChildren.Filter filter, String after, int limit) {
+        List<Count> types = search(
+                "SELECT child_type, COUNT(*), MAX(child_name) FROM (#) s GROUP BY child_type",
+                (row, number) -> new Count(Map.of(row.getString(1), row.getLong(2)), row.getString(3)),
+                filter,
+                after,
+                limit);
+        Map<String, Long> byType = new HashMap<>();
+        types.forEach(type -> byType.putAll(type.byType()));
+        return new Count(
+                byType, types.stream().map(Count::last).max(String::compareTo).orElse(""));
+    }
+
+    /** Runs a query in which {@code #} stands for the names and types of the sleeping children. */
+    private <T> List<T> search(
+            String query, RowMapper<T> mapper, SleepingChildren.Filter filter, String after, int limit) {
+        if ((filter.prefix() + filter.contains()).chars().anyMatch(each -> each <= ' ' || each > '~')
+                || String.valueOf(filter.type()).contains("\0")) {
+            return List.of(); // no name has these characters, and a database may refuse or ignore them
+        }
+        String name = postgres ? "child_name COLLATE \"C\"" : "child_name";
+        Map<String, String> conditions = new LinkedHashMap<>(Map.of(name + " > ?", after));
+        if (!filter.prefix().isEmpty()) {
+            conditions.put(name + " >= ?", filter.prefix());
+            conditions.put(name + " < ?", filter.prefix() + LAST_CHARACTER);
+        }
+        if (!filter.contains().isEmpty()) {
+            conditions.put("POSITION(? IN child_name) > 0", filter.contains());
+        }
+        if (filter.type() != null) {
+            conditions.put("child_type = ?", filter.type());
+        }
+        // the other databases must follow their primary key, and not the index on the phase
+        String rows = "SELECT " + name + " AS child_name, child_type FROM " + table + Owner.WHERE
+                + (postgres ? " AND phase" : " AND UPPER(phase)") + " = 'PASSIVE' AND "
+                + String.join(" AND ", conditions.keySet()) + " ORDER BY cluster_name, supervisor_name, " + name
+                + " LIMIT " + limit;
+        return statements
+                .of(Purpose.READ, SEARCH_SECONDS)
+                .query(query.replace("#", rows), mapper, owner.key(), List.copyOf(conditions.values()));
+    }
+}

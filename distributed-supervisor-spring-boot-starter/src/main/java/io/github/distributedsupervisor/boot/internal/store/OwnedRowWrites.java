@@ -1,0 +1,188 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.boot.internal.store.Statements.ArrayOf;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Row;
+import io.github.distributedsupervisor.internal.store.RowTable.Take;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The SQL of saves and takes when the rows own the children. See {@link RowTable} for the conditions. */
+record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean upserts) {
+
+    private static final List<String> COLUMNS =
+            List.of("child_type", "phase", "removed", "content", "revision", "incarnation", "due_at");
+    private static final String ASSIGNED = each("# = ?");
+    private static final String ASSIGNED_FROM_BATCH = each("# = new_#");
+    private static final String BATCH = "unnest(?, " + each("?") + ", ?, ?, ?) WITH ORDINALITY AS n (new_name, "
+            + each("new_#") + ", old_incarnation, old_revision, old_term, place)";
+    private static final String COVERS = " AND incarnation <= new_incarnation AND revision <= new_revision";
+
+    /** Stands for the version of a row that must not exist. */
+    private static final Version NO_ROW = new Version(-1, -1, false);
+
+    boolean hasArrays() {
+        return upserts && statements.dialect() == Dialect.POSTGRESQL;
+    }
+
+    private Statements.Runner writes() {
+        return statements.of(Purpose.WRITE);
+    }
+
+    List<Boolean> save(List<Row> rows) {
+        if (rows.size() > 1 && hasArrays()) {
+            List<Take> all = rows.stream()
+                    .map(row -> new Take(row, null, RowTable.ANY_TERM))
+                    .toList();
+            return places(
+                    rows.size(),
+                    updateFrom(BATCH) + COVERS + " RETURNING place",
+                    RowSaves.now(),
+                    arraysOf(all),
+                    owner.key(),
+                    namesOf(all));
+        }
+        if (rows.size() > 1 && statements.dialect() == Dialect.MYSQL && savesAllOnMysql(rows)) {
+            return Collections.nCopies(rows.size(), true);
+        }
+        return rows.stream()
+                .map(row -> update(
+                        row,
+                        " AND incarnation <= ? AND revision <= ?",
+                        row.child().incarnation(),
+                        row.child().revision()))
+                .toList();
+    }
+
+    /** MySQL tells only how many rows it has changed. If one is missing, all are saved once more, each alone. */
+    private boolean savesAllOnMysql(List<Row> rows) {
+        String row = "SELECT ? AS new_name, "
+                + each("? AS new_#").replace("? AS new_content", "CAST(? AS BINARY) AS new_content");
+        String sql = "UPDATE (" + String.join(" UNION ALL ", Collections.nCopies(rows.size(), row))
+                + ") n STRAIGHT_JOIN " + tables.child() + " ON child_name = new_name SET updated_at = ?, "
+                + ASSIGNED_FROM_BATCH + Owner.WHERE + COVERS;
+        List<?> values = rows.stream()
+                .sorted(Comparator.comparing(each -> each.child().name()))
+                .map(each -> List.of(each.child().name(), valuesOf(each)))
+                .toList();
+        return writes().count(sql, values, RowSaves.now(), owner.key()) == rows.size();
+    }
+
+    private boolean update(Row row, String condition, Object... values) {
+        String sql = "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE
+                + " AND child_name = ?" + condition;
+        return writes().write(
+                        sql,
+                        RowSaves.now(),
+                        valuesOf(row),
+                        owner.key(),
+                        row.child().name(),
+                        List.of(values));
+    }
+
+    List<Boolean> take(List<Take> takes) {
+        return takes.size() > 1 && hasArrays()
+                ? takeOnPostgres(takes)
+                : takes.stream().map(this::take).toList();
+    }
+
+    private Fence listed() {
+        return Fence.listing(tables, owner, node).and("POSITION(? IN g.nodes) = 1", Group.MARK);
+    }
+
+    private boolean take(Take take) {
+        Fence fence = take.term() == RowTable.ANY_TERM ? listed() : listed().and("g.term = ?", take.term());
+        Version read = take.read();
+        if (read != null) {
+            return update(
+                    take.row(),
+                    " AND incarnation = ? AND revision = ? AND " + fence.condition(),
+                    read.incarnation(),
+                    read.revision(),
+                    fence.values());
+        }
+        return writes().write(
+                        insert("?, " + each("?") + fence.from()),
+                        owner.key(),
+                        RowSaves.now(),
+                        take.row().child().name(),
+                        valuesOf(take.row()),
+                        fence.values());
+    }
+
+    private List<Boolean> takeOnPostgres(List<Take> takes) {
+        Fence fence = listed();
+        String sql = "WITH a AS (SELECT * FROM " + BATCH + " WHERE (SELECT g.term" + fence.from()
+                + ") BETWEEN old_term AND COALESCE(NULLIF(old_term, " + RowTable.ANY_TERM + "), " + Long.MAX_VALUE
+                + ")),"
+                + " u AS (" + updateFrom("a")
+                + " AND incarnation = old_incarnation AND revision = old_revision RETURNING place),"
+                + " i AS (" + insert("new_name, " + each("new_#") + " FROM a WHERE old_revision < 0 ORDER BY new_name")
+                + " RETURNING child_name)"
+                + " SELECT place FROM u UNION ALL SELECT place FROM a WHERE new_name IN (SELECT child_name FROM i)";
+        return places(
+                takes.size(),
+                sql,
+                arraysOf(takes),
+                fence.values(),
+                RowSaves.now(),
+                owner.key(),
+                namesOf(takes),
+                owner.key(),
+                RowSaves.now());
+    }
+
+    /** The names come twice, because without statistics the planner would read all rows of the supervisor for the join. */
+    private String updateFrom(String source) {
+        return "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED_FROM_BATCH + " FROM " + source
+                + Owner.WHERE + " AND child_name = ANY (?) AND child_name || '' = new_name";
+    }
+
+    private String insert(String selection) {
+        return "INSERT INTO " + tables.child() + " (cluster_name, supervisor_name, updated_at, child_name, " + each("#")
+                + ") SELECT ?, ?, ?, " + selection
+                + (hasArrays() ? Dialect.POSTGRESQL.unlessPresent(RowSaves.KEY) : "");
+    }
+
+    private List<Boolean> places(int count, String sql, Object... values) {
+        Set<Integer> written = new HashSet<>(writes().query(sql, (row, number) -> row.getInt(1), values));
+        return IntStream.rangeClosed(1, count).mapToObj(written::contains).toList();
+    }
+
+    private static ArrayOf namesOf(List<Take> takes) {
+        return new ArrayOf(
+                "text", takes.stream().map(take -> take.row().child().name()).toArray(String[]::new));
+    }
+
+    private static List<Object> arraysOf(List<Take> takes) {
+        List<Version> read = takes.stream()
+                .map(take -> Objects.requireNonNullElse(take.read(), NO_ROW))
+                .toList();
+        return List.of(
+                RowSaves.arraysOf(takes.stream().map(take -> take.row().child()).toList()),
+                numbers(takes, take -> take.row().dueAt()),
+                numbers(read, Version::incarnation),
+                numbers(read, Version::revision),
+                numbers(takes, Take::term));
+    }
+
+    private static <T> ArrayOf numbers(List<T> all, Function<T, Long> number) {
+        return new ArrayOf("int8", all.stream().map(number).toArray(Long[]::new));
+    }
+
+    private static List<Object> valuesOf(Row row) {
+        return List.of(RowSaves.valuesOf(row.child()), row.dueAt());
+    }
+
+    private static String each(String text) {
+        return RowSaves.each(COLUMNS, text);
+    }
+}

@@ -1,0 +1,234 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.SleepingChildren.Filter;
+import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.store.FencedStore;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.RowTable.Head;
+import io.github.distributedsupervisor.internal.store.RowTable.Row;
+import io.github.distributedsupervisor.internal.store.RowTable.Take;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The statements by which rows own their children, which each database must pass. */
+abstract class RowTableContract {
+
+    private static final String NODE = ClusterDatabaseContract.A;
+    private static final Group LIST = ClusterDatabaseContract.row(7, NODE).withMark();
+    private static final long ANY = RowTable.ANY_TERM;
+
+    final String cluster = "it's-" + UUID.randomUUID();
+
+    private GroupStore group;
+    private FencedStore reads;
+
+    abstract TestDatabase database();
+
+    private void withTable(Consumer<RowTable> test) {
+        StoreContexts.runner()
+                .withPropertyValues(database().mode(cluster))
+                .withPropertyValues("distributed-supervisor.cluster.records=database")
+                .run(context -> {
+                    ClusterDatabase database = (ClusterDatabase) StoreContexts.storeOf(context, cluster);
+                    group = database.openGroup();
+                    reads = database.fencedFor(NODE);
+                    group.insert(LIST);
+                    test.accept(database.rowsFor(NODE).orElseThrow());
+                });
+    }
+
+    private static Row running(String name, long incarnation, long revision) {
+        return new Row(
+                new StoredChild(
+                        name, "room", "RUNNING", false, incarnation, revision, new byte[] {(byte) revision, -1, 0}),
+                0);
+    }
+
+    private static Row asleep(String name, String type, long dueAt) {
+        return new Row(new StoredChild(name, type, "PASSIVE", false, 1, 1, new byte[1]), dueAt);
+    }
+
+    private static Version version(long incarnation, long revision) {
+        return new Version(incarnation, revision, false);
+    }
+
+    private static void create(RowTable table, Row... rows) {
+        assertThat(table.take(
+                        Stream.of(rows).map(row -> new Take(row, null, ANY)).toList()))
+                .containsOnly(true);
+    }
+
+    private static <T> List<Boolean> run(boolean together, Function<List<T>, List<Boolean>> statement, List<T> all) {
+        return together
+                ? statement.apply(all)
+                : all.stream()
+                        .map(each -> statement.apply(List.of(each)).get(0))
+                        .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saveReplacesOnlyACoveredRowAndIgnoresTheList(boolean together) {
+        withTable(table -> {
+            create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5), running("d", 5, 5));
+            group.replace(LIST, ClusterDatabaseContract.row(8).withMark());
+            assertThat(group.read().marked()).isTrue();
+
+            assertThat(run(
+                            together,
+                            table::save,
+                            List.of(
+                                    running("d", 5, 6),
+                                    running("c", 6, 4),
+                                    running("b", 4, 6),
+                                    running("a", 5, 5),
+                                    running("A", 9, 9))))
+                    .containsExactly(true, false, false, true, false);
+            assertThat(run(together, table::save, List.of(running("b", 6, 7), running("a", 5, 8))))
+                    .containsOnly(true);
+
+            assertThat(reads.versions())
+                    .isEqualTo(Map.of("a", version(5, 8), "b", version(6, 7), "c", version(5, 5), "d", version(5, 6)));
+            assertThat(reads.load(List.of("b")).get("b")).containsExactly(7, -1, 0);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takeNeedsTheRowAsItWasReadAndItsTerm(boolean together) {
+        withTable(table -> {
+            create(
+                    table,
+                    running("a", 5, 5),
+                    running("b", 5, 5),
+                    running("c", 5, 5),
+                    running("d", 5, 5),
+                    running("e", 5, 5));
+
+            List<Take> takes = List.of(
+                    new Take(running("new", 6, 9), null, ANY),
+                    new Take(running("a", 6, 9), version(5, 5), 7),
+                    new Take(running("b", 6, 9), version(5, 4), ANY),
+                    new Take(running("c", 6, 9), version(4, 5), ANY),
+                    new Take(running("d", 6, 9), version(5, 5), 6),
+                    new Take(running("e", 6, 9), null, ANY),
+                    new Take(running("gone", 6, 9), version(5, 5), ANY));
+
+            assertThat(run(together, table::take, takes))
+                    .containsExactly(true, true, false, false, false, false, false);
+            assertThat(reads.versions().values())
+                    .hasSize(6)
+                    .filteredOn(version(6, 9)::equals)
+                    .hasSize(2);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takeNeedsAMarkedListThatNamesItsNode(boolean together) {
+        withTable(table -> {
+            create(table, running("a", 5, 5));
+            assertThat(table.continues(LIST)).isTrue();
+            for (Group list : List.of(
+                    ClusterDatabaseContract.row(8, NODE),
+                    ClusterDatabaseContract.row(9, ClusterDatabaseContract.B).withMark())) {
+                group.replace(group.read(), list);
+
+                assertThat(run(
+                                together,
+                                table::take,
+                                List.of(
+                                        new Take(running("a", 6, 9), version(5, 5), ANY),
+                                        new Take(running("b", 6, 9), null, ANY))))
+                        .containsOnly(false);
+                assertThat(table.continues(LIST)).isFalse();
+            }
+        });
+    }
+
+    @Test
+    void ofASaveAndATakeThatRaceOneFails() {
+        withTable(table -> {
+            for (int round = 0; round < 40; round++) {
+                List<String> names = round % 2 == 0 ? List.of("a" + round) : List.of("a" + round, "b" + round);
+                names.forEach(name -> create(table, running(name, 1, 1)));
+
+                CompletableFuture<List<Boolean>> saved = CompletableFuture.supplyAsync(() -> table.save(
+                        names.stream().map(name -> running(name, 1, 2)).toList()));
+                List<Boolean> taken = table.take(names.stream()
+                        .map(name -> new Take(running(name, 2, 100), version(1, 1), 7))
+                        .toList());
+
+                assertThat(saved.join())
+                        .isEqualTo(taken.stream().map(won -> !won).toList());
+            }
+        });
+    }
+
+    @Test
+    void dueRowsComeOldestFirstAndChangeOnlyInTheirVersions() {
+        withTable(table -> {
+            create(
+                    table,
+                    asleep("a", "cart", 30),
+                    asleep("b", "cart", 20),
+                    asleep("c", "cart", 20),
+                    asleep("d", "cart", Long.MAX_VALUE),
+                    running("e", 1, 1));
+            Head start = new Head("", 0, 0, 0);
+
+            assertThat(table.heads(Phase.PASSIVE, start, 30, 1)).containsExactly(new Head("b", 1, 1, 20));
+            assertThat(table.heads(Phase.PASSIVE, new Head("b", 1, 1, 20), 30, 9))
+                    .extracting(Head::name)
+                    .containsExactly("c", "a");
+
+            table.setDue(List.of(new Head("a", 1, 1, Long.MAX_VALUE - 1), new Head("b", 1, 2, 5)));
+            table.delete(List.of(new Head("c", 1, 1, 0), new Head("d", 2, 1, 0)));
+
+            assertThat(table.heads(Phase.PASSIVE, start, Long.MAX_VALUE, 9))
+                    .extracting(Head::dueAt)
+                    .containsExactly(20L, Long.MAX_VALUE - 1, Long.MAX_VALUE);
+        });
+    }
+
+    @Test
+    void sleepingChildrenAreListedInTheOrderOfTheirCharacters() {
+        withTable(table -> {
+            create(
+                    table,
+                    asleep("a_1", "cart", 1),
+                    asleep("a-2", "cart", 1),
+                    asleep("ab", "room", 1),
+                    asleep("B", "cart", 1),
+                    running("a", 1, 1));
+
+            assertThat(table.sleeping(Filter.ALL, "", 9)).containsExactly("B", "a-2", "a_1", "ab");
+            assertThat(table.sleeping(Filter.ALL, "B", 2)).containsExactly("a-2", "a_1");
+            assertThat(table.sleeping(new Filter("a_", "", null), "", 9)).containsExactly("a_1");
+            assertThat(table.sleeping(new Filter("", "b", null), "", 9)).containsExactly("ab");
+            assertThat(table.sleeping(new Filter("a", "", "room"), "", 9)).containsExactly("ab");
+            for (String text : List.of("%", "'", "\0", "a ", "\\", "#")) {
+                assertThat(table.sleeping(new Filter(text, "", null), "", 9)).isEmpty();
+                assertThat(table.sleeping(new Filter("", text, text), "", 9)).isEmpty();
+            }
+            assertThat(table.count(Filter.ALL, "", 2)).isEqualTo(new RowTable.Count(Map.of("cart", 2L), "a-2"));
+            assertThat(table.count(Filter.ALL, "a-2", 9))
+                    .isEqualTo(new RowTable.Count(Map.of("cart", 1L, "room", 1L), "ab"));
+        });
+    }
+}
