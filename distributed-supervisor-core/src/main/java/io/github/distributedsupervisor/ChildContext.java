@@ -25,6 +25,15 @@ public interface ChildContext {
     String name();
 
     /**
+     * The id of this entity, as it was given to {@link DistributedSupervisor#entity}.
+     *
+     * @return the text after the first colon of the name; the whole name if it has none
+     */
+    default String id() {
+        return EntityName.idOf(name());
+    }
+
+    /**
      * The incarnation of this instance, a number that is greater than that of every earlier instance of the name. Send
      * it as a fencing token with writes to external resources, so that they can refuse writes of an instance that was
      * replaced.
@@ -149,6 +158,15 @@ public interface ChildContext {
      * restarted.
      */
     void stop();
+
+    /**
+     * Ends this child for good after the current message, whatever its restart policy. Its state and its reminders are
+     * deleted, and its name is free. The answer to the current call leaves when the cluster has saved the end. Messages
+     * that wait behind it go to a new child if the type starts on demand. A crash in the same message cancels the request.
+     */
+    default void terminate() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot terminate its child");
+    }
 
     /**
      * Stops this child after the current message. This counts as a crash.

@@ -27,6 +27,17 @@ public interface ChildRef {
     ChildRef timeout(Duration timeout);
 
     /**
+     * Returns a reference whose messages never create a child, even if its type starts on demand. They still wake a
+     * sleeping one. Without a child, a call fails with a {@link
+     * io.github.distributedsupervisor.exception.ChildNotFoundException}, and leaves nothing behind.
+     *
+     * @return a changed copy, equal to this reference
+     */
+    default ChildRef existing() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot be limited to existing children");
+    }
+
+    /**
      * Lets callers use the child through an interface that its class implements. Each method call is sent to the child
      * as a message:
      *

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class ChildSpec {
         private @Nullable RestartIntensity intensity;
         private @Nullable NodePin pin;
         private Duration passivateAfter = NEVER;
+        private @Nullable Duration expireAfter;
         private Set<String> answers = Set.of();
         private Map<String, Schedule> schedules = Map.of();
 
@@ -59,6 +61,10 @@ public final class ChildSpec {
     private ChildSpec with(Consumer<Content> change) {
         Content copy = content.clone();
         change.accept(copy);
+        if (copy.expireAfter != null && !copy.schedules.isEmpty()) {
+            throw new IllegalArgumentException("a child of the type '" + copy.type
+                    + "' would never expire, because it has a schedule; remove either");
+        }
         return new ChildSpec(copy);
     }
 
@@ -105,7 +111,8 @@ public final class ChildSpec {
      *
      * @param name the name
      * @return the same name
-     * @throws IllegalArgumentException unless it has 1 to 200 of the characters {@code A-Z a-z 0-9 . _ : @ -}
+     * @throws IllegalArgumentException unless it has 1 to 200 of the characters {@code A-Z a-z 0-9 . _ : @ -}, or
+     *     comes from {@link EntityName#of}
      */
     public static String checkName(String name) {
         return ChildName.check(name);
@@ -202,6 +209,17 @@ public final class ChildSpec {
     public ChildSpec passivateAfter(Duration idle) {
         Settings.positive("passivateAfter", idle);
         return with(copy -> copy.passivateAfter = idle);
+    }
+
+    /**
+     * Removes the child with its state when it has received no message for some time. It first goes to {@linkplain
+     * #passivateAfter(Duration) sleep}, and is not woken for its removal. It stays while it has a timer or a reminder.
+     *
+     * @param idle the time without messages, from a millisecond to 100 years
+     * @return a changed copy
+     */
+    public ChildSpec expireAfter(Duration idle) {
+        return with(copy -> copy.expireAfter = Durations.checkExpiry(idle));
     }
 
     /**
@@ -314,6 +332,15 @@ public final class ChildSpec {
      */
     public Optional<Duration> passivateAfter() {
         return content.passivateAfter.isZero() ? Optional.empty() : Optional.of(content.passivateAfter);
+    }
+
+    /**
+     * How long the child must be idle before it is removed.
+     *
+     * @return empty for never, unless its {@linkplain SupervisedChild#expireAfter class} says otherwise
+     */
+    public Optional<Duration> expireAfter() {
+        return Optional.ofNullable(content.expireAfter);
     }
 
     /**

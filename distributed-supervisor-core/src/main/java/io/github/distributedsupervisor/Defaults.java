@@ -16,7 +16,7 @@ public enum Defaults {
 
     /**
      * Recommended. A running method may use the time of a drain, changed declarations are applied, a cast in a mailbox
-     * does not expire, and a value that would arrive changed is refused.
+     * does not expire, a value that would arrive changed is refused, and the starter answers failed calls with problem details.
      */
     V0_3("v0.3");
 

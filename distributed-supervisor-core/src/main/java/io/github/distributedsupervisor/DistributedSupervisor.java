@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>One instance.</b> When a network failure splits the cluster, each part runs its own instance of every child
  * until the parts are connected again. With a {@link Quorum}, only a part with enough nodes runs children.
  *
- * <p><b>Delivery.</b> A message is executed at most once. Messages from one thread to one child arrive in the order in
+ * <p><b>Delivery.</b> A message is executed at most once, unless its method has {@link Once} or a {@link RequestKey}.
+ * Messages from one thread to one child arrive in the order in
  * which they were sent. A child that moves loses no message. When a node dies, the messages that were on it may be
  * lost: a call then fails with {@link OutcomeUnknownException}, and the sender of a cast is not told.
  *
@@ -171,7 +172,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @return false when there was no such child
      * @throws ChildUnavailableException when this was not confirmed within the {@linkplain
      *     DistributedSupervisorBuilder#startTimeout start timeout}; the child may still be stopped
-     * @throws CallCycleException when the child itself calls this; use {@link ChildContext#stop()}
+     * @throws CallCycleException when the child itself calls this; use {@link ChildContext#terminate()}
      */
     boolean terminateChild(String name);
 
@@ -323,6 +324,32 @@ public interface DistributedSupervisor extends AutoCloseable {
      */
     default <T> T child(String name, Class<T> type) {
         return ref(name).as(type);
+    }
+
+    /**
+     * Lets callers use the child for an id. If its type starts on demand, the first call creates it.
+     *
+     * @param type the type of the child
+     * @param id any text that {@link EntityName#of} takes
+     * @param api an interface that the class of the child implements
+     * @param <T> the interface
+     * @return a proxy that sends each method call to the child as a message
+     */
+    default <T> T entity(String type, String id, Class<T> api) {
+        return child(EntityName.of(type, id), api);
+    }
+
+    /**
+     * Like {@link #entity}, but calls only an {@linkplain ChildRef#existing existing} child.
+     *
+     * @param type the type of the child
+     * @param id any text that {@link EntityName#of} takes
+     * @param api an interface that the class of the child implements
+     * @param <T> the interface
+     * @return a proxy that sends each method call to the child as a message
+     */
+    default <T> T existingEntity(String type, String id, Class<T> api) {
+        return ref(EntityName.of(type, id)).existing().as(api);
     }
 
     /**

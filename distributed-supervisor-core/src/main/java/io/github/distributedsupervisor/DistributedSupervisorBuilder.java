@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.internal.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
+import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
@@ -289,12 +290,14 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      */
     public DistributedSupervisor build() {
         MessageCodec messageCodec = codec != null ? codec : new DefaultCodec(classLoader, messagePackages);
+        Settings settings = store instanceof ClusterDatabase database ? settingsWith(database) : settings();
         CallRules calls = CallRules.of(
                 answers,
                 List.copyOf(propagators.values()),
                 new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
-                settings().sizeLimits());
+                settings.sizeLimits(),
+                OnceRules.of(maxReceiptsSize, settings, store != null));
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new SupervisorAssembly.Plan(
                 hazelcast,
                 name,
@@ -307,7 +310,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 messageCodec,
                 classLoader,
                 store,
-                store instanceof ClusterDatabase database ? settingsWith(database) : settings(),
+                settings,
                 calls));
         if (!joinLater) {
             try {

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor;
 
 /** Why an instance of a child was stopped. */
 public enum StopReason {
-    /** {@link DistributedSupervisor#terminateChild} was called. The name is free afterwards. */
+    /** {@link DistributedSupervisor#terminateChild} or {@link ChildContext#terminate} was called. The name is free afterwards. */
     TERMINATED,
     /** The child moves to another node, or is restarted by an operator or an update. Its state has been captured. */
     HANDOFF,

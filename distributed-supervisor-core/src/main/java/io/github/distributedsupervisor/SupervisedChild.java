@@ -28,6 +28,23 @@ public @interface SupervisedChild {
     boolean onDemand() default false;
 
     /**
+     * The time without messages after which a child goes to sleep, unless its spec has another. The Spring Boot starter
+     * resolves placeholders; elsewhere their defaults apply.
+     *
+     * @return a number with one of the units {@code ms}, {@code s}, {@code m}, {@code h} and {@code d}; by default never
+     * @see ChildSpec#passivateAfter(java.time.Duration)
+     */
+    String passivateAfter() default "";
+
+    /**
+     * The time without messages after which a child is removed with its state, unless its spec has another.
+     *
+     * @return written like {@link #passivateAfter}; by default never
+     * @see ChildSpec#expireAfter(java.time.Duration)
+     */
+    String expireAfter() default "";
+
+    /**
      * Whether the child handles the next message before the answer to the current one is complete. This matters only
      * when a handler returns a {@link java.util.concurrent.CompletionStage}. The handlers themselves still run one at a
      * time. Complete each stage, for example with {@code orTimeout}: its message counts for the memory of the mailbox

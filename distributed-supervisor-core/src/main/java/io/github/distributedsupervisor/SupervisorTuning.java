@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <B> the type of the builder
  */
-abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
+abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends SupervisorLimits<B> {
 
     private static final int FAILOVER_SLICE = 1_024;
     private static final int DIRECT_NODES = 8;
@@ -98,8 +98,6 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
 
     SupervisorTuning() {}
 
-    abstract B self();
-
     Settings settings() {
         return settings(quorum);
     }
@@ -131,7 +129,8 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
                 FAILOVER_SLICE,
                 DIRECT_NODES,
                 eventsSuppressed,
-                behaviour());
+                behaviour(),
+                maxStreams);
     }
 
     private Behaviour behaviour() {

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request may or may not have been executed. Its node or its answer was lost, or the thread that waited for the
- * answer was interrupted. This library never repeats such a call.
+ * answer was interrupted. This library repeats such a call only if it takes effect {@linkplain
+ * io.github.distributedsupervisor.Once once}, and only until its timeout.
  */
 public final class OutcomeUnknownException extends SupervisorException {
 

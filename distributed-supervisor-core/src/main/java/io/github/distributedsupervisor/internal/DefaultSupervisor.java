@@ -12,9 +12,8 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.child.CurrentChild;
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
@@ -44,7 +43,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -91,11 +89,16 @@ final class DefaultSupervisor implements DistributedSupervisor {
         this.settings = settings;
         this.coordinators = new CoordinatorClient(
                 parts.directory(), parts.transport(), parts.threads(), parts.node()::control, parts.causes());
+        OnceRules once = parts.messenger().calls.once();
+        once.findsEarlierNodesBy(parts.directory()::useFormat8);
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
                 parts.node()::runs,
-                this::ref,
+                child -> {
+                    once.requireNodesFor(child, false);
+                    return ref(child);
+                },
                 parts.channels().capacity().space(),
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
@@ -165,8 +168,9 @@ final class DefaultSupervisor implements DistributedSupervisor {
      * Asks the coordinator to start a child that is asleep or that starts with its first message. NONE means that there
      * is no such child.
      */
-    CompletableFuture<NodeReply> wake(String child) {
-        return coordinators.ask(new ChildRequest.Wake(child, parts.types().onDemand(child)), settings.startTimeout());
+    CompletableFuture<NodeReply> wake(String child, boolean creates) {
+        return coordinators.ask(
+                new ChildRequest.Wake(child, creates ? parts.types().onDemand(child) : null), settings.startTimeout());
     }
 
     @Override
@@ -211,7 +215,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
         if (CurrentChild.waiting().contains(child)) {
             throw new CallCycleException(
                     "child '" + child + "' cannot end before this call returns, which waits for its"
-                            + " end. A child ends itself with context.stop(), and for good if its spec has Restart.TRANSIENT");
+                            + " end. A child ends itself for good with context.terminate()");
         }
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
         NodeReply reply;
@@ -243,49 +247,45 @@ final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // the caller chooses the type, which may include null
     public <R extends @Nullable Object> R call(String child, Object message, Duration timeout) {
-        return (R) parts.messenger()
-                .call(child, Envelope.Kind.CALL, payloadOf(message), Settings.positive("timeout", timeout));
+        return unchecked(child).call(message, timeout);
     }
 
     @Override
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message) {
-        return callAsync(child, message, settings.callTimeout());
+        return unchecked(child).callAsync(message);
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the caller chooses the type
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(String child, Object message, Duration timeout) {
-        return (CompletableFuture<R>) parts.messenger()
-                .callAsync(child, Envelope.Kind.CALL, payloadOf(message), Settings.positive("timeout", timeout));
+        return unchecked(child).timeout(timeout).callAsync(message);
     }
 
     @Override
     public void cast(String child, Object message) {
-        parts.messenger().tell(child, Envelope.Kind.CAST, payloadOf(message));
+        unchecked(child).cast(message);
     }
 
     @Override
     public boolean send(String child, Object message) {
-        Objects.requireNonNull(message, "message");
-        boolean there = parts.host().hosts(ChildSpec.checkName(child))
-                || parts.types().startsOnDemand(child)
-                || operations.record(child).isPresent();
-        if (!there) {
-            return false;
-        }
-        parts.messenger().tell(child, Envelope.Kind.SEND, payloadOf(message));
-        return true;
+        return ref(child).send(message);
     }
 
-    private Payload payloadOf(Object message) {
-        return parts.messenger().payloadOf(Objects.requireNonNull(message, "message"));
+    /** Whether a message would find a child. */
+    boolean reaches(String child, boolean creates) {
+        return parts.host().hosts(child)
+                || (creates && parts.types().startsOnDemand(child))
+                || operations.record(child).isPresent();
+    }
+
+    /** A channel checks its name once, which is faster than a check for each message. */
+    private ChildRef unchecked(String child) {
+        return new NamedRef(this, child, settings.callTimeout(), parts.messenger());
     }
 
     @Override
     public ChildRef ref(String child) {
-        return new NamedRef(this, ChildSpec.checkName(child), settings.callTimeout(), parts.messenger());
+        return unchecked(ChildSpec.checkName(child));
     }
 
     @Override
@@ -340,7 +340,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
         return new SupervisorStatistics(
                 parts.host().stuckChildren(),
                 parts.host().abandonedChildren(),
-                parts.messenger().lostCasts(),
+                parts.messenger().droppedCasts.count(),
                 parts.channels().lateReplies(),
                 parts.events().dropped(),
                 parts.node().audit());

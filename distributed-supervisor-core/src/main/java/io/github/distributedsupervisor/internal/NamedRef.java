@@ -1,7 +1,8 @@
 package io.github.distributedsupervisor.internal;
 
 import io.github.distributedsupervisor.ChildRef;
-import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.TypedChild;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -13,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** Refers to a child by its name. Sends all calls through a supervisor. */
 final class NamedRef implements ChildRef {
 
-    private final DistributedSupervisor supervisor;
+    private final DefaultSupervisor supervisor;
     private final String name;
     private final Duration timeout;
     private final Messenger messenger;
 
-    NamedRef(DistributedSupervisor supervisor, String name, Duration timeout, Messenger messenger) {
+    NamedRef(DefaultSupervisor supervisor, String name, Duration timeout, Messenger messenger) {
         this.supervisor = supervisor;
         this.name = name;
         this.timeout = timeout;
@@ -37,32 +38,49 @@ final class NamedRef implements ChildRef {
 
     @Override
     public <T> T as(Class<T> type) {
-        return TypedChild.proxy(type, this, timeout, messenger);
+        return TypedChild.proxy(type, this, timeout, messenger.forInterface(type));
+    }
+
+    @Override
+    public ChildRef existing() {
+        return new NamedRef(supervisor, name, timeout, messenger.toExisting());
     }
 
     @Override
     public <R extends @Nullable Object> R call(Object message) {
-        return supervisor.call(name, message, timeout);
+        return call(message, timeout);
     }
 
     @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // the caller chooses the type, which may include null
     public <R extends @Nullable Object> R call(Object message, Duration newTimeout) {
-        return supervisor.call(name, message, newTimeout);
+        return (R)
+                messenger.call(name, Envelope.Kind.CALL, payloadOf(message), Settings.positive("timeout", newTimeout));
     }
 
     @Override
+    @SuppressWarnings("unchecked") // the caller chooses the type
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(Object message) {
-        return supervisor.callAsync(name, message, timeout);
+        return (CompletableFuture<R>) messenger.callAsync(name, Envelope.Kind.CALL, payloadOf(message), timeout);
     }
 
     @Override
     public void cast(Object message) {
-        supervisor.cast(name, message);
+        messenger.tell(name, Envelope.Kind.CAST, payloadOf(message));
     }
 
     @Override
     public boolean send(Object message) {
-        return supervisor.send(name, message);
+        Objects.requireNonNull(message, "message");
+        boolean there = supervisor.reaches(name, messenger.creates());
+        if (there) {
+            messenger.tell(name, Envelope.Kind.SEND, payloadOf(message));
+        }
+        return there;
+    }
+
+    private Payload payloadOf(Object message) {
+        return messenger.payloadOf(Objects.requireNonNull(message, "message"));
     }
 
     @Override

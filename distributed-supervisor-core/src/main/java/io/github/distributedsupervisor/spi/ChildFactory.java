@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.spi;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.SupervisedChild;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the children of one type. Must be thread-safe, because several children can start at the same time. */
@@ -82,5 +84,23 @@ public interface ChildFactory {
      */
     default boolean isRefusal(Child child, Throwable failure) {
         return false;
+    }
+
+    /**
+     * The time for children whose spec has no {@link ChildSpec#passivateAfter()}. Called once.
+     *
+     * @return by default empty, for never
+     */
+    default Optional<Duration> passivateAfter() {
+        return Optional.empty();
+    }
+
+    /**
+     * The time for children whose spec has no {@link ChildSpec#expireAfter()}. Called once.
+     *
+     * @return by default empty, for never
+     */
+    default Optional<Duration> expireAfter() {
+        return Optional.empty();
     }
 }

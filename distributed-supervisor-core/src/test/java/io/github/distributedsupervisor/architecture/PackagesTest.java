@@ -33,7 +33,7 @@ class PackagesTest {
         DECISIONS(RECORDS),
         CALLS(SUPPORT),
         TLS(SUPPORT),
-        STATE(SUPPORT),
+        STATE(SUPPORT, RECORDS),
         CHILD(SUPPORT, STATE, CALLS),
         HISTORY(SUPPORT, CHILD),
         BATCHING(SUPPORT, CALLS, CHILD),

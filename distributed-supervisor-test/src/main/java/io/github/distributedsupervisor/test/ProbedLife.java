@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
@@ -20,6 +21,7 @@ import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -27,6 +29,7 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -41,6 +44,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -118,7 +122,15 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
                 time,
                 time,
                 LIMITS));
-        StoredSpec stored = StoredSpec.of(spec, name(), new byte[0], RestartIntensity.DEFAULT);
+        ChildFactory times =
+                type.isAnnotationPresent(SupervisedChild.class) && !Modifier.isAbstract(type.getModifiers())
+                        ? new ReflectiveChildFactory(type)
+                        : factory;
+        StoredSpec stored = StoredSpec.of(
+                ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
+                name(),
+                new byte[0],
+                RestartIntensity.DEFAULT);
         long now = time.epochMillis();
         this.record = ChildRecord.create(RunPlanner.begin(stored, now), null, NODE.id(), UUID.randomUUID(), now);
     }
@@ -288,11 +300,25 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
         thread.runAll();
     }
 
+    /** The time of an expiry counts only after the child has gone to sleep. */
     void advance(Duration duration) {
+        Duration untilAsleep = Duration.ofMillis(record.spec().passivateMillis());
+        if (record.spec().notes().expireMillis() > 0 && untilAsleep.compareTo(duration) < 0) {
+            pass(untilAsleep);
+            pass(duration.minus(untilAsleep));
+        } else {
+            pass(duration);
+        }
+    }
+
+    private void pass(Duration duration) {
         thread.runAll();
         time.pass(duration, thread::runAll);
         host.stops.passivateIdle();
         thread.runAll();
+        if (record.expiresAt() <= time.epochMillis()) {
+            record = record.removed(null, time.epochMillis());
+        }
     }
 
     void move() {

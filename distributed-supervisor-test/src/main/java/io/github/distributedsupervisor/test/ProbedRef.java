@@ -56,4 +56,9 @@ record ProbedRef(ProbedLife life) implements ChildRef {
         life.tell(Kind.SEND, message);
         return true;
     }
+
+    @Override
+    public ChildRef existing() {
+        return this;
+    }
 }

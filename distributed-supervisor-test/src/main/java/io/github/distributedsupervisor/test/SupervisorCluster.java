@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.test.internal.node.NodeSetup;
 import io.github.distributedsupervisor.test.internal.node.RunningNode;
 import io.github.distributedsupervisor.test.internal.witness.Apart;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
+import io.github.distributedsupervisor.test.internal.witness.LostAnswers;
 import io.github.distributedsupervisor.test.internal.witness.MemberLosses;
 import io.github.distributedsupervisor.test.internal.witness.NodeWatch;
 import java.time.Duration;
@@ -56,6 +57,7 @@ public final class SupervisorCluster implements AutoCloseable {
     private final Set<Integer> paused = new TreeSet<>();
     private final Set<Set<Integer>> cuts = new HashSet<>();
     private final Map<Integer, Duration> wrongClocks = new HashMap<>();
+    private final LostAnswers lostAnswers = new LostAnswers();
     private int next;
 
     SupervisorCluster(
@@ -161,7 +163,7 @@ public final class SupervisorCluster implements AutoCloseable {
     }
 
     private ClusterNode launch(int index) {
-        NodeWatch watch = new NodeWatch(log, index);
+        NodeWatch watch = new NodeWatch(log, index, lostAnswers);
         watch.clockIsWrongBy(wrongClocks.getOrDefault(index, Duration.ZERO));
         LoopbackNetwork.Place place = network.plugIn(index);
         // before the launch, during which the new node may already take over children of a paused node
@@ -293,6 +295,18 @@ public final class SupervisorCluster implements AutoCloseable {
     public void heal() {
         cuts.clear();
         network.mend();
+    }
+
+    /**
+     * Loses the next answers of a child, after it has handled the calls. Their callers get an {@code
+     * OutcomeUnknownException}. A call with {@code @Once} or a {@code @RequestKey} is repeated instead, and each
+     * repetition counts.
+     *
+     * @param child the name of the child, which need not exist yet
+     * @param count how many answers; replaces an earlier count, so 0 ends the losses
+     */
+    public void loseAnswers(String child, int count) {
+        lostAnswers.set(child, count);
     }
 
     /**

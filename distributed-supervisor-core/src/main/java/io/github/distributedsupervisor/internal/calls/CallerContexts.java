@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class CallerContexts {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallerContexts.class);
-    private static final String HEADER = "context:";
+    static final String HEADER = "context:";
 
     private final List<ContextPropagator> propagators;
     private final MessageCodec codec;

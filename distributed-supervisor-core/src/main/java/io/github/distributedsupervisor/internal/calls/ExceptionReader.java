@@ -49,6 +49,10 @@ public final class ExceptionReader {
      * @param declared the exceptions that the called method declares
      */
     public Exception read(String child, Failure failed, List<Class<?>> declared) {
+        Exception rejection = Rejection.in(failed, child);
+        if (rejection != null) {
+            return rejection;
+        }
         Thrown thrown = failed.thrown() != null ? failed.thrown() : fromText(failed, declared);
         Copying copying = new Copying(declared);
         Exception copy = copying.nearest(thrown, type -> isExpected(type, failed, declared));
@@ -59,7 +63,10 @@ public final class ExceptionReader {
         }
         Exception answer = failed.crashed()
                 ? null
-                : new Copying(declared).nearest(thrown, type -> type.getName().equals(failed.type()));
+                : new Copying(declared)
+                        .nearest(
+                                thrown,
+                                type -> type.getName().equals(failed.type()) || classes.formOf(type.getName()) != null);
         return answer == null ? text : attach(answer, text);
     }
 

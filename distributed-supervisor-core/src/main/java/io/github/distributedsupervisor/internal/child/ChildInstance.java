@@ -5,22 +5,16 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.state.CapturedState;
-import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +32,8 @@ final class ChildInstance {
     private final ProcessServices services;
     private final MessageHandling messages;
     private final ChildProcess process;
+    private final InstanceState state;
+    final RunHandling runs;
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
     /** The child, from its start until its factory is told that it stops. Guarded by this object. */
@@ -48,10 +44,9 @@ final class ChildInstance {
     private volatile @Nullable CompletableFuture<?> checkpointing;
     /** Null unless the child is durable. */
     private volatile @Nullable DurableAnswers durable;
-    /** The last state of another version. It is saved together with each new state. */
-    private byte @Nullable [] otherState;
 
     private volatile boolean endRequested;
+    private volatile @Nullable Termination termination;
     private volatile @Nullable Throwable failure;
 
     ChildInstance(ChildProcess process, ChildContext context, InstanceMaker maker, ProcessServices services) {
@@ -60,6 +55,8 @@ final class ChildInstance {
         this.context = context;
         this.maker = maker;
         this.services = services;
+        this.runs = new RunHandling(name, this, services.time());
+        this.state = new InstanceState(this, process, services);
         this.messages = new MessageHandling(name, this, services, maker);
     }
 
@@ -84,17 +81,15 @@ final class ChildInstance {
 
     /** Creates the child, restores its state and runs {@code onStart}. Returns the exception, or null on success. */
     @Nullable
-    Throwable start(byte @Nullable [] state) {
+    Throwable start(byte @Nullable [] saved) {
         CurrentChild current = CurrentChild.enter(name, List.of());
         try {
             child = make();
             durable = DurableAnswers.of(this, maker.factory(), services.codec(), services.timer());
-            if (state != null && child instanceof Stateful<?> stateful) {
-                restore(CapturedState.of(state), stateful);
-            }
+            state.continueFrom(saved);
             messages.begin(child());
             child().onStart(context);
-            inspectState();
+            state.inspect();
             activate();
             needsCapture = durable == null && child instanceof Stateful;
             return null;
@@ -145,102 +140,17 @@ final class ChildInstance {
         return needsCapture;
     }
 
-    /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
-    void captureAhead(Consumer<byte[]> keep) {
-        try {
-            keep.accept(stateOf((Stateful<?>) child()));
-        } catch (Throwable e) {
-            reportIfFatal(e);
-            LOG.debug("could not capture the state of child '{}' ahead of its stop", name, LogText.of(e));
-        }
-    }
-
-    /** Reports a class of states that cannot be saved now, and not first when a node stops. */
-    private void inspectState() {
-        String why = child instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
-                ? codec.inspectOnce(stateful)
-                : null;
-        if (why != null) {
-            LOG.error(
-                    "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
-                    name,
-                    LogText.of(why));
-            owner().stateNotCaptured(process, why);
-        }
-    }
-
     private Child make() throws Exception {
         return Objects.requireNonNull(maker.make(), "the factory returned null");
     }
 
-    /**
-     * Restores the newest state. If this version of the class cannot read it, restores the last state of the other
-     * version and keeps the newest one too. If neither can be read, the start fails, because a start without state
-     * would overwrite the saved one.
-     */
-    private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
-        try {
-            CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
-            otherState = kept.otherThan(stateful.stateVersion());
-        } catch (Throwable e) {
-            reportIfFatal(e);
-            byte[] before = kept.other();
-            // a durable child has answered calls from the newest state
-            if (before == null
-                    || durable != null
-                    || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
-                throw unreadable(e);
-            }
-            dispose(); // the state may have been restored in part
-            child = make();
-            restoreOther(before, e);
-            otherState = kept.newest();
-        }
+    void makeAgain() throws Exception {
+        dispose();
+        child = make();
     }
 
-    private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
-        try {
-            CapturedState.restore((Stateful<?>) child(), before, true, services.codec());
-        } catch (Throwable e) {
-            reportIfFatal(e);
-            newestFailed.addSuppressed(e);
-            throw unreadable(newestFailed);
-        }
-        String why = FailureText.summaryOf(newestFailed) + "; it continues from its last state of version "
-                + CapturedState.versionOf(before);
-        LOG.warn("child '{}' cannot read its newest state: {}", name, LogText.of(why));
-        owner().stateUnreadable(process, why);
-    }
-
-    private ChildStateUnreadableException unreadable(Throwable cause) {
-        String why = FailureText.summaryOf(cause);
-        owner().stateUnreadable(process, why + "; the child does not start, and its saved state is kept");
-        return new ChildStateUnreadableException(
-                "child '" + name + "' does not start here, because its saved state cannot be read: " + why
-                        + ". The state is kept, and the child continues from it on a node whose class can read it. To"
-                        + " convert or discard the state, raise stateVersion and override upgradeState, or terminate the child",
-                cause);
-    }
-
-    /**
-     * Captures the state for the next instance. Returns null when the child has no state or the capture fails. After a
-     * failure, the next instance continues from the last checkpoint.
-     */
-    byte @Nullable [] capture() {
-        if (!(child instanceof Stateful<?> stateful)) {
-            return null;
-        }
-        try {
-            return stateOf(stateful);
-        } catch (Throwable e) {
-            reportIfFatal(e);
-            LOG.warn(
-                    "could not capture the state of child '{}'; it continues from its last checkpoint",
-                    name,
-                    LogText.of(e));
-            owner().stateNotCaptured(process, FailureText.summaryOf(e));
-            return null;
-        }
+    InstanceState state() {
+        return state;
     }
 
     /** Can be called on any thread. */
@@ -248,44 +158,9 @@ final class ChildInstance {
         maker.continuedAs(incarnation);
     }
 
-    /**
-     * Merges the state of another instance after a network split. If {@code mergeState} throws an exception, the child
-     * crashes. If the state cannot be read, this is reported and the state is ignored.
-     */
-    void mergeState(byte[] other, byte @Nullable [] common) {
-        if (!(child instanceof Stateful<?> stateful)) {
-            return;
-        }
-        Runnable merging;
-        try {
-            merging = CapturedState.merging(stateful, other, common, services.codec());
-        } catch (Throwable e) {
-            reportIfFatal(e);
-            String why = FailureText.summaryOf(e)
-                    + "; this state of another instance, which ran during a network split, is ignored";
-            owner().stateUnreadable(process, why);
-            return;
-        }
-        guard(merging);
-        saveIfDurable();
-    }
-
-    byte[] stateOf(Stateful<?> stateful) {
-        DurableAnswers answers = durable;
-        byte[] newest = CapturedState.captureChecked(
-                stateful,
-                services.codec(),
-                state -> state.length > services.limits().state()
-                        || (answers != null && answers.isNewest(withOther(state))));
-        return withOther(services.limits().checkState(name, newest));
-    }
-
-    private byte[] withOther(byte[] newest) {
-        return new CapturedState(newest, otherState).toBytes(services.limits().state());
-    }
-
     /** Passes a message to the child. */
-    void handle(Delivery delivery) {
+    void handle(Delivery taken) {
+        Delivery delivery = taken.hasCaller() && maker.losesAnswer() ? taken.losingAnswer() : taken;
         DurableAnswers answers = durable;
         if (answers != null && delivery.hasCaller()) {
             messages.handle(answers.holding(delivery));
@@ -302,7 +177,7 @@ final class ChildInstance {
     /** Saves the state of a durable child after work that has no answer. */
     void saveIfDurable() {
         DurableAnswers answers = durable;
-        if (answers != null && !crashed()) {
+        if (answers != null && !crashed() && termination == null) {
             guard(answers::save);
         }
     }
@@ -315,7 +190,7 @@ final class ChildInstance {
         DurableAnswers answers = durable;
         return confirmed(
                 "the checkpoint",
-                answers == null ? owner().checkpoint(process, stateOf(stateful)) : answers.checkpoint());
+                answers == null ? owner().checkpoint(process, state.stateOf(stateful)) : answers.checkpoint());
     }
 
     <T extends @Nullable Object> T confirmed(String what, CompletableFuture<T> kept) {
@@ -331,18 +206,6 @@ final class ChildInstance {
         } finally {
             checkpointing = null;
         }
-    }
-
-    /**
-     * Sets a reminder, or cancels it when {@code due} is null, and waits for the confirmation. Called by the child's
-     * own methods.
-     */
-    void remind(String reminder, @Nullable Long due) {
-        confirmed("reminder '" + reminder + "'", owner().remind(process, reminder, due));
-    }
-
-    Map<String, Long> reminders() {
-        return owner().reminders(process);
     }
 
     /**
@@ -377,6 +240,10 @@ final class ChildInstance {
         DurableAnswers answers = durable;
         if (answers != null) {
             answers.settle(reason);
+        }
+        Termination ending = termination;
+        if (ending != null) {
+            ending.release(false);
         }
         dispose();
     }
@@ -425,8 +292,31 @@ final class ChildInstance {
         return failure != null;
     }
 
+    /** Can be called on any thread. */
+    synchronized void requestTermination() {
+        if (termination == null) {
+            termination = new Termination(this);
+        }
+        endRequested = true;
+    }
+
+    /** Null unless the child ends for good at its own request. Can be called on any thread. */
+    @Nullable
+    Termination termination() {
+        Termination ending = termination;
+        return ending != null && (ending.isDecided() || !crashed()) ? ending : null;
+    }
+
+    private StopReason ownReason() {
+        return termination() != null ? StopReason.TERMINATED : crashed() ? StopReason.CRASHED : StopReason.NORMAL;
+    }
+
     void end() {
-        stop(failure == null ? StopReason.NORMAL : StopReason.CRASHED, true);
+        Termination ending = termination();
+        if (ending != null) {
+            ending.record(durable, services.permit().getAsBoolean());
+        }
+        stop(ownReason(), true);
     }
 
     /** Can be called on any thread. */
@@ -442,8 +332,7 @@ final class ChildInstance {
     }
 
     void reportEnded() {
-        StopReason reason = failure == null ? StopReason.NORMAL : StopReason.CRASHED;
-        owner().ended(process, reason, failure);
+        owner().ended(process, ownReason(), failure);
     }
 
     /** Runs an action of the child, such as a timer. Any exception is a crash of the child. */
@@ -456,12 +345,6 @@ final class ChildInstance {
         } finally {
             current.leave();
         }
-    }
-
-    /** Tells the observer that a message is being handled. Returns null when there is no observer or it fails. */
-    MessageObserver.@Nullable Handling observe(Envelope envelope, Object message) {
-        Observing observing = services.observing();
-        return observing == null ? null : observing.handling(envelope, message, maker.type(), context.incarnation());
     }
 
     MessageHandling messages() {

@@ -1,12 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -126,7 +124,7 @@ public final class ChildProcess implements RunningChild {
     public void mergeState(byte[] other, byte @Nullable [] common) {
         order(() -> {
             if (open && !over) {
-                instance.mergeState(other, common);
+                instance.state().mergeState(other, common);
             }
         });
     }
@@ -200,6 +198,10 @@ public final class ChildProcess implements RunningChild {
         wakeOnReserve();
     }
 
+    ChildInstance instance() {
+        return instance;
+    }
+
     Mailbox mailbox() {
         return mailbox;
     }
@@ -223,7 +225,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public @Nullable StopReason ownEnd() {
-        return ownEnd;
+        return instance.termination() != null ? StopReason.TERMINATED : ownEnd;
     }
 
     /** Stops a child that was abandoned and whose method has returned since. Does nothing for any other child. */
@@ -243,7 +245,7 @@ public final class ChildProcess implements RunningChild {
         open = false;
         timers.close();
         instance.quiesce();
-        byte[] state = capture ? instance.capture() : null;
+        byte[] state = capture ? instance.state().capture() : null;
         instance.stop(reason, callOnStop);
         finish();
         return state;
@@ -280,29 +282,6 @@ public final class ChildProcess implements RunningChild {
     boolean isOwnThread() {
         synchronized (threadLock) {
             return thread == Thread.currentThread();
-        }
-    }
-
-    Checkpoint checkpoint() {
-        requireOwnThread("checkpoint");
-        return instance.checkpoint();
-    }
-
-    void remind(String reminder, @Nullable Long due) {
-        requireOwnThread(due == null ? "cancelReminder" : "remind");
-        if (!instance.messages().remindAgain(reminder, due)) {
-            instance.remind(reminder, due);
-        }
-    }
-
-    Map<String, Long> reminders() {
-        return instance.reminders();
-    }
-
-    private void requireOwnThread(String method) {
-        if (!isOwnThread()) {
-            throw new IllegalStateException("call " + method + " only from the child's own methods and timers; child '"
-                    + name + "' was called by thread " + Thread.currentThread().getName());
         }
     }
 
@@ -351,7 +330,7 @@ public final class ChildProcess implements RunningChild {
             boolean betweenMessages = open && !over && !mustWait() && !instance.endRequested();
             capturedStep = betweenMessages ? steps : 0;
             if (betweenMessages) {
-                instance.captureAhead(keep);
+                instance.state().captureAhead(keep);
             }
         });
         wakeOnReserve();
@@ -381,7 +360,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public void run(DueRun run) {
-        timers.now(() -> instance.messages().handle(run));
+        timers.now(() -> instance.runs.handle(run));
     }
 
     @Override

@@ -79,4 +79,8 @@ public record Delivery(
                 null,
                 task);
     }
+
+    Delivery losingAnswer() {
+        return new Delivery(envelope, expiresAtNanos, reply -> reply(new Reply.Lost("the test has asked for that")));
+    }
 }

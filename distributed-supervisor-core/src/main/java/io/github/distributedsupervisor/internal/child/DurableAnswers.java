@@ -86,6 +86,11 @@ final class DurableAnswers {
             Reply ready = reply instanceof Reply.Answer answer
                     ? new Reply.Answer(answer.payload().encoded(codec))
                     : reply;
+            Termination ending = instance.termination();
+            if (ending != null) {
+                ending.hold(delivery, ready);
+                return;
+            }
             save((where, failure) -> delivery.reply(
                     failure == null
                             ? ready
@@ -103,7 +108,7 @@ final class DurableAnswers {
     }
 
     private void save(StateWrites.Waiter waiter) {
-        writes.save(instance.stateOf(child), waiter);
+        writes.save(instance.state().stateOf(child), waiter);
     }
 
     /** A checkpoint takes its turn among the other writes, so that none of them replaces it. */
@@ -117,10 +122,6 @@ final class DurableAnswers {
             }
         });
         return kept;
-    }
-
-    boolean isNewest(byte[] state) {
-        return writes.isNewest(state);
     }
 
     /** Lets the answers leave before the record says that the child has ended. */

@@ -62,11 +62,13 @@ public record Envelope(
          */
         INVOKE,
         /** A method call without an answer. */
-        INVOKE_CAST;
+        INVOKE_CAST,
+        /** A method call that its sender may repeat. An earlier version cannot read it, and so never executes it twice. */
+        INVOKE_ONCE;
 
         /** Whether the sender gets the answer of the child. */
         public boolean isAnswered() {
-            return this == CALL || this == INVOKE;
+            return this == CALL || this == INVOKE || this == INVOKE_ONCE;
         }
     }
 }

@@ -31,4 +31,9 @@ public interface InstanceMaker {
 
     /** Called once for each created child, after its {@code onStop}. */
     void dispose(Child child);
+
+    /** Whether a test wants the answer to the call that begins now to be lost. */
+    default boolean losesAnswer() {
+        return false;
+    }
 }

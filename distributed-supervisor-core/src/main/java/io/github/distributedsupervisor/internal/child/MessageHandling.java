@@ -1,20 +1,20 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -43,11 +43,8 @@ final class MessageHandling {
     private volatile boolean awaits;
     private volatile Set<String> answers;
     private MessageTraits traits = MessageTraits.NONE;
-    private RunningChild.@Nullable DueRun run;
-    /** The last run that threw an exception. */
-    private RunningChild.@Nullable DueRun interrupted;
-    /** The next time of the reminder that runs now, in epoch millis; null when it was not set again. */
-    private @Nullable Long again;
+    private Map<String, OnceMethod> onceMethods = Map.of();
+    private @Nullable OnceCalls once;
 
     MessageHandling(String name, ChildInstance instance, ProcessServices services, InstanceMaker maker) {
         this.name = name;
@@ -65,7 +62,9 @@ final class MessageHandling {
     /** Reads the annotation of a new child's class, and lets its factory use the mailbox. */
     void begin(Child child) {
         ChildFactory factory = maker.factory();
-        traits = MessageTraits.of(factory == null ? child.getClass() : factory.classOf(child));
+        Class<?> type = factory == null ? child.getClass() : factory.classOf(child);
+        traits = MessageTraits.of(type);
+        onceMethods = OnceMethod.allOf(type);
         if (factory != null) {
             factory.attach(child, new TaskMailbox(name, instance.process().mailbox(), services));
         }
@@ -88,10 +87,45 @@ final class MessageHandling {
             return;
         }
         try {
-            receive(task != null ? delivery : delivery.observedBy(instance.observe(envelope, message)), message);
+            Delivery admitted = admit(delivery, message);
+            if (admitted != null) {
+                receive(task != null ? admitted : observed(admitted, message), message);
+            }
         } finally {
             leaveContext.run();
         }
+    }
+
+    /** Null when the call takes effect once, and was answered without its method. */
+    private @Nullable Delivery admit(Delivery delivery, Object message) {
+        Envelope.Kind kind = delivery.envelope().kind();
+        boolean numbered = kind == Envelope.Kind.INVOKE_ONCE;
+        if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
+                || !(numbered || (kind == Envelope.Kind.INVOKE && onceMethods.containsKey(signature)))) {
+            return delivery;
+        }
+        try {
+            if (once == null) {
+                once = new OnceCalls(instance, services);
+            }
+            return once.admit(delivery, call, onceMethods.get(signature));
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            delivery.reply(
+                    new Reply.Invalid("the call cannot be compared with earlier ones: " + FailureText.summaryOf(e)));
+            return null;
+        }
+    }
+
+    private Delivery observed(Delivery delivery, Object message) {
+        Observing observing = services.observing();
+        return observing == null
+                ? delivery
+                : delivery.observedBy(observing.handling(
+                        delivery.envelope(),
+                        message,
+                        maker.type(),
+                        instance.process().incarnation()));
     }
 
     private void receive(Delivery delivery, Object message) {
@@ -103,7 +137,7 @@ final class MessageHandling {
             Child receiver = instance.child();
             switch (envelope.kind()) {
                 case CALL -> answer(delivery, () -> task != null ? task.run(receiver) : receiver.onCall(message));
-                case INVOKE ->
+                case INVOKE, INVOKE_ONCE ->
                     answer(delivery, () -> ChildMethods.of(receiver.getClass()).invoke(receiver, message));
                 case INVOKE_CAST -> {
                     delivery.reply(Reply.Accepted.INSTANCE);
@@ -139,67 +173,6 @@ final class MessageHandling {
                 "child '{}' threw an exception while it handled a message that needs no answer",
                 name,
                 LogText.of(failure));
-    }
-
-    /** Calls {@code onSchedule} for a schedule or reminder that is due. */
-    void handle(RunningChild.DueRun newRun) {
-        if (!newRun.isPlanned()) {
-            newRun.notDone();
-            return;
-        }
-        long firedAt = services.time().epochMillis();
-        String problem = null;
-        again = null;
-        run = newRun;
-        try {
-            instance.child()
-                    .onSchedule(new Due(
-                            newRun.name(), Instant.ofEpochMilli(newRun.scheduledFor()), Instant.ofEpochMilli(firedAt)));
-        } catch (Throwable e) {
-            if (isCrash(e)) {
-                instance.requestEnd(e);
-                return;
-            }
-            if (isRepeated(newRun, e)) {
-                LOG.warn("child '{}' was interrupted in its run '{}', which will be repeated", name, newRun.name());
-                newRun.notDone();
-                return;
-            }
-            LOG.warn(
-                    "child '{}' threw an exception in its schedule or reminder '{}'",
-                    name,
-                    newRun.name(),
-                    LogText.of(e));
-            problem = FailureText.failureOf(e, 0, firedAt).summary(); // short enough for the record
-        } finally {
-            run = null;
-        }
-        newRun.ended(firedAt, problem, again);
-    }
-
-    /**
-     * Whether a run that threw an exception was only interrupted. A stop can cause any exception, such as one of a
-     * socket. Without a stop, the child may have interrupted itself, so such a run is repeated only once.
-     */
-    private boolean isRepeated(RunningChild.DueRun failed, Throwable e) {
-        boolean first = !failed.equals(interrupted);
-        interrupted = failed;
-        return instance.process().wasInterrupted() || (e instanceof InterruptedException && first);
-    }
-
-    /**
-     * Sets the reminder that runs now again, or cancels it. The change is saved together with the end of the run,
-     * because a run that crashes is repeated.
-     *
-     * @param due in epoch millis; null to cancel it
-     * @return false when this reminder does not run now; nothing has changed then
-     */
-    boolean remindAgain(String reminder, @Nullable Long due) {
-        boolean runs = run != null && run.isReminder() && run.name().equals(reminder);
-        if (runs) {
-            again = due;
-        }
-        return runs;
     }
 
     /** Calls the child and returns its answer. */
@@ -298,8 +271,17 @@ final class MessageHandling {
         } catch (InvalidMessageException e) {
             reply = new Reply.Invalid("invalid answer: " + FailureText.messageOf(e));
         }
-        delivery.reply(reply);
+        reply(delivery, reply);
         delivery.ended(null);
+    }
+
+    private void reply(Delivery delivery, Reply reply) {
+        Termination ending = instance.termination();
+        if (ending == null || instance.isDurable()) {
+            delivery.reply(reply); // DurableAnswers holds it, after its receipt is complete
+        } else {
+            ending.hold(delivery, reply);
+        }
     }
 
     private void fail(Delivery delivery, Throwable failure) {
@@ -315,7 +297,7 @@ final class MessageHandling {
         } else {
             Thrown thrown =
                     delivery.task() != null ? null : services.calls().writer().write(failure);
-            delivery.reply(FailureText.reply(failure, crashed, refused, thrown));
+            reply(delivery, FailureText.reply(failure, crashed, refused, thrown));
         }
         delivery.ended(failure);
     }
@@ -328,7 +310,7 @@ final class MessageHandling {
                 && factory.isRefusal(instance.child(), e);
     }
 
-    private boolean isCrash(Throwable e) {
+    boolean isCrash(Throwable e) {
         return (e instanceof RuntimeException
                         && !(e instanceof ChildReplyException
                                 || e instanceof UncallableException

@@ -70,6 +70,11 @@ public final class Payload {
         return new Payload(null, bytes, null);
     }
 
+    /** The signature in the payload of a method call, on the node of its sender. */
+    public String signature() {
+        return String.valueOf(object instanceof Object[] call ? call[0] : about);
+    }
+
     /** The name of the called method, or the simple class name of the message. */
     String operation() {
         if (about instanceof String signature) {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link ChildContext} of a child process. */
 final class ProcessContext implements ChildContext {
@@ -78,19 +79,19 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public void remind(String name, Instant due) {
-        Map<String, Long> present = process.reminders();
+        Map<String, Long> present = planned();
         if (present.size() >= MOST_REMINDERS && !present.containsKey(name)) {
             throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
                     + " reminders; cancel some, or spread them over several children");
         }
-        process.remind(Schedule.checkName(name), due.toEpochMilli());
+        plan(Schedule.checkName(name), due.toEpochMilli());
     }
 
     @Override
     public boolean cancelReminder(String name) {
-        boolean present = process.reminders().containsKey(name);
+        boolean present = planned().containsKey(name);
         if (present) {
-            process.remind(name, null);
+            plan(name, null);
         }
         return present;
     }
@@ -98,13 +99,41 @@ final class ProcessContext implements ChildContext {
     @Override
     public Map<String, Instant> reminders() {
         Map<String, Instant> reminders = new TreeMap<>();
-        process.reminders().forEach((name, due) -> reminders.put(name, Instant.ofEpochMilli(due)));
+        planned().forEach((name, due) -> reminders.put(name, Instant.ofEpochMilli(due)));
         return Collections.unmodifiableMap(reminders);
     }
 
     @Override
     public Checkpoint checkpoint() {
-        return process.checkpoint();
+        requireOwnThread("checkpoint");
+        return process.instance().checkpoint();
+    }
+
+    private Map<String, Long> planned() {
+        return process.instance().owner().reminders(process);
+    }
+
+    /** Sets a reminder, or cancels it when {@code due} is null, and waits for the confirmation. */
+    private void plan(String reminder, @Nullable Long due) {
+        requireOwnThread(due == null ? "cancelReminder" : "remind");
+        ChildInstance instance = process.instance();
+        if (!instance.runs.remindAgain(reminder, due)) {
+            instance.confirmed("reminder '" + reminder + "'", instance.owner().remind(process, reminder, due));
+        }
+    }
+
+    private void requireOwnThread(String method) {
+        if (!process.isOwnThread()) {
+            throw new IllegalStateException(
+                    "call " + method + " only from the child's own methods and timers; child '" + name()
+                            + "' was called by thread " + Thread.currentThread().getName());
+        }
+    }
+
+    @Override
+    public void terminate() {
+        process.instance().requestTermination();
+        process.order(() -> {});
     }
 
     @Override

@@ -39,6 +39,15 @@ public interface ProcessOwner {
     }
 
     /**
+     * Saves that the child ends for good, so that no node starts it again. {@link #ended} follows.
+     *
+     * @param receipts what its tombstone keeps; null for those that are saved already
+     */
+    default CompletableFuture<?> terminating(RunningChild process, byte @Nullable [] receipts) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
      * Sets or cancels a reminder. The future completes when the cluster has saved the change.
      *
      * @param due in epoch millis; null to cancel the reminder

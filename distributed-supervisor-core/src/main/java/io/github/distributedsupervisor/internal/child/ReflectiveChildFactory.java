@@ -1,12 +1,17 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates children with the constructor that fits the arguments. Exactly one must fit. */
@@ -19,6 +24,21 @@ public final class ReflectiveChildFactory implements ChildFactory {
             throw new IllegalArgumentException(type.getName() + " cannot be instantiated; register a concrete class");
         }
         this.type = type;
+    }
+
+    @Override
+    public Optional<Duration> passivateAfter() {
+        return annotated("passivateAfter", SupervisedChild::passivateAfter);
+    }
+
+    @Override
+    public Optional<Duration> expireAfter() {
+        return annotated("expireAfter", SupervisedChild::expireAfter);
+    }
+
+    private Optional<Duration> annotated(String attribute, Function<SupervisedChild, String> value) {
+        return Optional.ofNullable(type.getAnnotation(SupervisedChild.class))
+                .flatMap(annotation -> Durations.parse(attribute + " of " + type.getName(), value.apply(annotation)));
     }
 
     @Override

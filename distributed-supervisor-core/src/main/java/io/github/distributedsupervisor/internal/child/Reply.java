@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.internal.calls.ExceptionReader;
+import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,13 @@ public sealed interface Reply {
             String stack,
             boolean crashed,
             boolean refused,
-            @Nullable Thrown thrown) implements Reply, ExceptionReader.Failure {}
+            @Nullable Thrown thrown) implements Reply, ExceptionReader.Failure {
+
+        /** The text continues a sentence that begins with the name of the child. */
+        static Failed of(Rejection rejection, String text) {
+            return new Failed(rejection.type(), text, "", false, true, null);
+        }
+    }
 
     /** The message or the answer could not be decoded or encoded, or is of a type that is not allowed. */
     record Invalid(String message) implements Reply {}

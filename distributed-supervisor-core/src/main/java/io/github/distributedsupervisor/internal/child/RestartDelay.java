@@ -13,11 +13,12 @@ public final class RestartDelay {
 
     /** Whether a child that crashed or stopped by itself is restarted. */
     public static boolean isRestarted(Restart restart, StopReason reason) {
-        return switch (restart) {
-            case PERMANENT -> true;
-            case TRANSIENT -> reason != StopReason.NORMAL;
-            case TEMPORARY -> false;
-        };
+        return reason != StopReason.TERMINATED
+                && switch (restart) {
+                    case PERMANENT -> true;
+                    case TRANSIENT -> reason != StopReason.NORMAL;
+                    case TEMPORARY -> false;
+                };
     }
 
     /** The number of failures after one more failure. It starts again at 1 when the child has run long enough. */

@@ -59,7 +59,7 @@ public interface RunningChild {
     void run(DueRun run);
 
     /**
-     * How the child ended by itself: {@link StopReason#NORMAL} or {@link StopReason#CRASHED}. Null when it did not, or
+     * How the child ended by itself: normally, by a crash, or terminated at its own request. Null when it did not, or
      * when it crashed because a stop had interrupted it. Can be called on any thread.
      */
     @Nullable

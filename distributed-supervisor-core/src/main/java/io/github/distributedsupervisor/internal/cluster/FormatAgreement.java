@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,11 +17,20 @@ final class FormatAgreement {
 
     static final String SETTING = "format";
 
+    /** Keeps version 0.2 out, which ignores {@link #SETTING}. */
+    static final String ENTITIES = "entities";
+
+    /** What this node announces. Format 8 has receipts and escaped ids, and the values of format 7. */
+    static final int NEWEST = 8;
+
+    private static final String ENTITIES_LINE = ENTITIES + "=in use (versions before 0.3 cannot join this cluster)\n";
+
     private static final Logger LOG = LoggerFactory.getLogger(FormatAgreement.class);
     private static final String LINE =
             SETTING + "=" + Announcement.FORMAT + " (the cluster is upgraded, and earlier versions cannot join it)\n";
 
     private volatile boolean reached;
+    private volatile boolean usesEntities;
 
     boolean isReached() {
         return reached;
@@ -37,6 +47,9 @@ final class FormatAgreement {
 
     /** A node of an earlier version can still arrive by the merge of a split cluster. */
     synchronized void heard(Announcement other) {
+        if (other.settings().contains(ENTITIES_LINE)) {
+            usesEntities = true;
+        }
         if (reached && isEarlierAndTakesPart(other)) {
             reached = false;
             LOG.error(
@@ -52,6 +65,20 @@ final class FormatAgreement {
     }
 
     String addTo(String settings) {
-        return reached ? settings + LINE : settings;
+        return settings + (reached ? LINE : "") + (usesEntities ? ENTITIES_LINE : "");
+    }
+
+    /** Names a node that does not read format 8. If there is none, returns null, and keeps such nodes out from now on. */
+    @Nullable
+    String useFormat8(Collection<Announcement> others) {
+        for (Announcement other : others) {
+            boolean keptOut = usesEntities && other.state() == NodeState.ABSENT;
+            if (other.format() < NEWEST && !keptOut) {
+                return "node '" + LogText.of(other.name())
+                        + "' has an earlier version of this library. Upgrade all nodes first";
+            }
+        }
+        usesEntities = true;
+        return null;
     }
 }

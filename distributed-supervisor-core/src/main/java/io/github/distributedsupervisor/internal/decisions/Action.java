@@ -65,7 +65,7 @@ public sealed interface Action {
     /** Wake a sleeping child, because a schedule or reminder is about to be due. */
     record Wake(ChildRecord record) implements OfRecord {}
 
-    /** Remove a child that must not be restarted. Its record stays for a while as a tombstone. */
+    /** Remove a child that has expired or must not be restarted. Its record stays for a while as a tombstone. */
     record Remove(ChildRecord record) implements OfRecord {}
 
     /** Delete an expired tombstone. */

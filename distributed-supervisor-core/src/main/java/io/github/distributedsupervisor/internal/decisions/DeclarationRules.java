@@ -133,7 +133,8 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     wanted.notes().origin(),
                     SpecChanges.comparedPin(current, wanted),
                     wanted.notes().chosenShutdown(),
-                    false));
+                    false,
+                    current.notes().expireMillis()));
         }
         return current.notes().suspended() ? current.suspended(false) : null;
     }

@@ -84,13 +84,16 @@ public final class Reconciler {
         }
         return switch (record.phase()) {
             case STARTING, RELEASED, STOPPING, UNREADABLE -> Long.valueOf(soon(input));
-            case PASSIVE -> action != null ? Long.valueOf(soon(input)) : untilItWakes(input, record);
+            case PASSIVE -> action != null ? Long.valueOf(soon(input)) : untilItIsDue(input, record);
             case RUNNING, RESTARTING -> lost ? Long.valueOf(soon(input)) : null;
             case QUARANTINED, REMOVED -> null;
         };
     }
 
-    private static @Nullable Long untilItWakes(ReconcileInput input, ChildRecord record) {
+    private static @Nullable Long untilItIsDue(ReconcileInput input, ChildRecord record) {
+        if (record.expiresAt() != RunPlanner.NEVER) {
+            return record.expiresAt() - input.now();
+        }
         PlannedRun run = RunPlanner.first(record.spec());
         return run == null ? null : run.next() - input.limits().wakeAheadMillis() - input.now();
     }
@@ -193,10 +196,7 @@ public final class Reconciler {
                 yield expired ? new Action.Forget(record) : null;
             }
             case QUARANTINED, UNREADABLE -> null; // nothing to do until a request or a repair
-            case PASSIVE ->
-                RunPlanner.isDue(record.spec(), input.now() + input.limits().wakeAheadMillis())
-                        ? new Action.Wake(record)
-                        : null;
+            case PASSIVE -> decideAboutSleeping(input, record);
             case RELEASED -> decideAboutReleased(input, record, placer);
             case STARTING, RUNNING, RESTARTING, STOPPING -> {
                 String host = record.host();
@@ -205,6 +205,15 @@ public final class Reconciler {
                         : decideAboutHosted(input, record, host, moves, placer, later);
             }
         };
+    }
+
+    private static @Nullable Action decideAboutSleeping(ReconcileInput input, ChildRecord record) {
+        if (record.expiresAt() <= input.now()) {
+            return new Action.Remove(record);
+        }
+        return RunPlanner.isDue(record.spec(), input.now() + input.limits().wakeAheadMillis())
+                ? new Action.Wake(record)
+                : null;
     }
 
     private static @Nullable Action decideAboutReleased(ReconcileInput input, ChildRecord record, Placer placer) {

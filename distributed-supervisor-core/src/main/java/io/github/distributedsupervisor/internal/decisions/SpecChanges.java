@@ -41,7 +41,12 @@ public final class SpecChanges {
             compare(found, "intensity", intensityOf(current), intensityOf(wanted));
         }
         compare(found, "node", comparedPin(current, wanted), wanted.pin());
-        compare(found, "passivateAfter", idleTimeOf(current), idleTimeOf(wanted));
+        compare(found, "passivateAfter", timeOf(current.passivateMillis()), timeOf(wanted.passivateMillis()));
+        compare(
+                found,
+                "expireAfter",
+                timeOf(current.notes().expireMillis()),
+                timeOf(wanted.notes().expireMillis()));
         compare(found, "answers", new TreeSet<>(current.answers()), new TreeSet<>(wanted.answers()));
         compare(found, "schedules", schedulesOf(current), schedulesOf(wanted));
         return found;
@@ -85,8 +90,8 @@ public final class SpecChanges {
                 + Duration.ofMillis(spec.intensity().within().toMillis());
     }
 
-    private static @Nullable Duration idleTimeOf(StoredSpec spec) {
-        return spec.passivateMillis() == 0 ? null : Duration.ofMillis(spec.passivateMillis());
+    private static @Nullable Duration timeOf(long millis) {
+        return millis == 0 ? null : Duration.ofMillis(millis);
     }
 
     private static Map<String, String> schedulesOf(StoredSpec spec) {
@@ -109,7 +114,7 @@ public final class SpecChanges {
                         intensityOf(spec),
                         spec.pin(),
                         spec.passivateMillis(),
-                        new TreeSet<>(spec.answers()),
+                        new TreeSet<>(spec.notes().expiryAmong(spec.answers())),
                         schedulesOf(spec),
                         spec.notes().origin(),
                         spec.notes().declaredPin(),

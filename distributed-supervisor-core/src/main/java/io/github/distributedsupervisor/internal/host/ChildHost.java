@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
@@ -165,7 +166,7 @@ public class ChildHost implements Host, ProcessOwner {
     /** Whether this node accepts messages for the child. */
     public boolean hosts(String name) {
         HostedChild child = children.get(name);
-        return child != null && !child.leaving();
+        return child != null && !child.leaving() && child.record().phase() != Phase.STOPPING;
     }
 
     @Override
@@ -467,6 +468,16 @@ public class ChildHost implements Host, ProcessOwner {
     @Override
     public CompletableFuture<Checkpoint> commit(RunningChild process, byte[] state) {
         return confirmed.commit(process, record -> record.checkpointed(state), records.isStored());
+    }
+
+    @Override
+    public CompletableFuture<?> terminating(RunningChild process, byte @Nullable [] receipts) {
+        UnaryOperator<ChildRecord> end = record -> !record.live()
+                ? record
+                : (receipts == null ? record : record.checkpointed(receipts)).stopping(time.epochMillis());
+        return process.isDurable()
+                ? confirmed.commit(process, end, records.isStored())
+                : confirmed.change(process, end);
     }
 
     @Override

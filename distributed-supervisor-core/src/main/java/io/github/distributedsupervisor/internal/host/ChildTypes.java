@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChildTypes {
 
     private final Map<String, ChildFactory> factories;
-    private final Map<String, ChildSpec> onDemand;
+    private final Map<String, ChildSpec> onDemand = new HashMap<>();
     /** Encoded in advance, because the threads that look for the child of a message must not run user code. */
     private final Map<String, Supplier<byte[]>> argumentsOnDemand = new HashMap<>();
 
@@ -42,6 +44,9 @@ public final class ChildTypes {
     private final RestartIntensity usual;
     private volatile Map<String, StoredSpec> declared = Map.of();
     private final Set<String> urgent = new HashSet<>();
+
+    /** By type, a spec with the times after which its children sleep and expire. */
+    private final Map<String, ChildSpec> idleTimes = new HashMap<>();
 
     /**
      * @param onDemand by type, the specs of children that start with their first message
@@ -54,16 +59,42 @@ public final class ChildTypes {
             SizeLimits limits,
             RestartIntensity usual) {
         this.factories = Map.copyOf(factories);
-        this.onDemand = Map.copyOf(onDemand);
+
         this.codec = codec;
         this.limits = limits;
         this.usual = usual;
         factories.forEach((type, factory) -> {
+            idleTimes.put(type, completed(ChildSpec.of(type), factory::passivateAfter, factory::expireAfter));
             if (factory.isUrgent()) {
                 urgent.add(type);
             }
         });
+        onDemand.forEach((type, template) -> this.onDemand.put(type, completed(template)));
         onDemand.forEach((type, template) -> argumentsOnDemand.put(type, encodeAhead(type, template.arguments())));
+    }
+
+    private ChildSpec completed(ChildSpec spec) {
+        ChildSpec ofType = idleTimes.get(spec.type());
+        return ofType == null ? spec : completed(spec, ofType::passivateAfter, ofType::expireAfter);
+    }
+
+    /** Gives a spec those idle times of its type that it does not set itself. */
+    public static ChildSpec completed(
+            ChildSpec spec, Supplier<Optional<Duration>> passivateAfter, Supplier<Optional<Duration>> expireAfter) {
+        ChildSpec sleeping = spec.passivateAfter()
+                .or(passivateAfter)
+                .map(spec::passivateAfter)
+                .orElse(spec);
+        return spec.expireAfter().or(expireAfter).map(sleeping::expireAfter).orElse(sleeping);
+    }
+
+    /** Whether the declaration or template of a child would keep it longer than its record says. */
+    public boolean postponesExpiry(StoredSpec spec) {
+        StoredSpec wanted = declared.getOrDefault(spec.name(), onDemand(spec.name()));
+        return wanted != null
+                && spec.notes().origin().isDeployed()
+                && (wanted.notes().expireMillis() == 0
+                        || wanted.notes().expireMillis() > spec.notes().expireMillis());
     }
 
     private Supplier<byte[]> encodeAhead(String type, List<@Nullable Object> arguments) {
@@ -110,7 +141,7 @@ public final class ChildTypes {
 
     /** Converts a spec to the form in the record, with a name and encoded arguments. */
     public StoredSpec stored(ChildSpec spec, String name) {
-        StoredSpec stored = StoredSpec.of(spec, name, encode(name, spec.arguments()), usual);
+        StoredSpec stored = StoredSpec.of(completed(spec), name, encode(name, spec.arguments()), usual);
         if (declared.containsKey(name)) {
             return stored.from(Origin.DECLARATION);
         }

@@ -1,10 +1,5 @@
 package io.github.distributedsupervisor.internal.messaging;
 
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
-import io.github.distributedsupervisor.exception.ChildNotFoundException;
-import io.github.distributedsupervisor.exception.ChildUnavailableException;
-import io.github.distributedsupervisor.exception.MailboxFullException;
-import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Reply;
@@ -14,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Sends all messages of this node to one child, in order. Many messages are sent before the first reply arrives. When
  * one is refused, the channel waits for the replies to all the others. Then it puts the refused messages back at the
  * front, looks for the child again and starts a new session. This is a go-back-N protocol that resends
- * only messages that were certainly not executed.
+ * only messages that were certainly not executed, and calls that take effect once.
  */
 final class Channel {
 
@@ -49,6 +46,13 @@ final class Channel {
     private String delay = Whereabouts.Found.ON_ITS_WAY.delay();
     private boolean recovering;
     private boolean searching;
+
+    /** Whether the search may start a child. The oldest message decides. */
+    private boolean creating;
+
+    /** The numbers of the open calls that take effect once; null before the first. */
+    private @Nullable NavigableSet<Long> open;
+
     /** How many of the waiting messages have arrived since the search began. It may not have seen their child. */
     private int arrived;
 
@@ -84,23 +88,25 @@ final class Channel {
         lock.lock();
         try {
             if (channels.isClosed()) {
-                throw closedFailure();
+                throw ChannelFailures.closed(name);
             }
             if (retired) {
                 return false;
             }
             if (waiting.size() + underWay.size() + refused.size()
                     >= channels.capacity().perChild()) {
-                throw new MailboxFullException("too many messages of this node are waiting for child '" + name + "' ("
-                        + channels.capacity().perChild()
-                        + "); slow down, or raise distributed-supervisor.mailbox.capacity");
+                throw ChannelFailures.tooMany(name, channels.capacity().perChild());
             }
             if (!watched) {
                 channels.watch(this);
                 watched = true;
             }
             if (!space.reserve(pending.size())) {
-                throw noSpace(pending);
+                throw ChannelFailures.noSpace(name, pending, channels.capacity().space());
+            }
+            if (pending.repeatable != null) {
+                open = open == null ? new ConcurrentSkipListSet<>() : open;
+                pending.repeatable.open(channels.callNumbers.incrementAndGet(), open);
             }
             waiting.add(pending);
             arrived++;
@@ -109,14 +115,6 @@ final class Channel {
         } finally {
             lock.unlock();
         }
-    }
-
-    private MailboxFullException noSpace(Pending pending) {
-        SharedSpace all = channels.capacity().space();
-        return new MailboxFullException("a message of " + pending.size() + " bytes to child '" + name
-                + "' does not fit into the memory for messages: this node is already sending " + all.used()
-                + " of at most " + all.limit()
-                + " bytes; slow down, or raise distributed-supervisor.mailbox.max-memory");
     }
 
     private void finish(Pending pending, @Nullable Reply reply, @Nullable RuntimeException failure) {
@@ -182,6 +180,7 @@ final class Channel {
 
     private void search() {
         searching = true;
+        creating = waiting.element().creates;
         arrived = 0;
         String hinted = hint;
         hint = null;
@@ -195,7 +194,7 @@ final class Channel {
 
     private CompletableFuture<Whereabouts.Found> find() {
         try {
-            return channels.whereabouts.find(name);
+            return creating ? channels.whereabouts.find(name) : channels.whereabouts.findExisting(name);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(
                     e); // too much load, or the node is shutting down: treat this like any failed search
@@ -209,7 +208,7 @@ final class Channel {
             searching = false;
             if (found != null && (!found.exists() || found.refusal() != null)) {
                 int newer = found.exists() ? 0 : arrived;
-                for (int i = waiting.size() - newer; i > 0; i--) {
+                for (int i = waiting.size() - newer; i > 0 && (creating || !waiting.element().creates); i--) {
                     unreachable.add(waiting.remove());
                 }
             } else if (found == null || found.node() == null) {
@@ -222,18 +221,12 @@ final class Channel {
         } finally {
             lock.unlock();
             for (Pending pending : unreachable) {
-                finish(pending, null, unreachable(found));
+                if (pending.repeatable != null && found != null) {
+                    pending.repeatable.remains = found.remains();
+                }
+                finish(pending, null, ChannelFailures.unreachable(name, found));
             }
         }
-    }
-
-    private SupervisorException unreachable(Whereabouts.@Nullable Found found) {
-        String refusal = found == null ? null : found.refusal();
-        return refusal == null
-                ? new ChildNotFoundException("there is no child '" + name
-                        + "'; check the name, or start it first, for example with getOrStart. Declared children"
-                        + " (ChildSpec beans and properties) start in the background: wait until whereis finds them")
-                : new ChildUnavailableException("child '" + name + "' " + refusal);
     }
 
     private void pauseLonger() {
@@ -273,14 +266,14 @@ final class Channel {
             if (reply instanceof Reply.Refused refusal) {
                 recovering = true;
                 toBeRepeated = known;
-                if (toBeRepeated) {
-                    pending.delivered = false;
-                    refused.add(pending);
-                }
                 learnFrom(refusal, first);
-            } else if (reply instanceof Reply.Lost) {
+            } else if (reply instanceof Reply.Lost lost) {
                 recovering = true;
                 pauseLonger();
+                if (pending.repeatable != null) {
+                    pending.repeatable.loss = lost.cause();
+                    toBeRepeated = known;
+                }
             } else {
                 pauseMillis = 0;
                 full = false;
@@ -288,6 +281,10 @@ final class Channel {
                 if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
                     taken = Math.max(taken, pending.number);
                 }
+            }
+            if (toBeRepeated) {
+                pending.delivered = false;
+                refused.add(pending);
             }
             flush();
         } finally {
@@ -390,38 +387,13 @@ final class Channel {
             lock.unlock();
         }
         for (Pending pending : ended) {
-            RuntimeException failure = pending.delivered
-                    ? new OutcomeUnknownException(
-                            "the supervisor is closed; child '" + name + "' may or may not have handled the message",
-                            null)
-                    : closedFailure();
-            finish(pending, null, failure);
+            finish(pending, null, ChannelFailures.cutShort(name, pending));
         }
-    }
-
-    private IllegalStateException closedFailure() {
-        return new IllegalStateException("the supervisor is closed; nothing was sent to child '" + name + "'");
-    }
-
-    private SupervisorException deadlineFailure(Pending pending) {
-        if (pending.delivered) {
-            return new ChildCallTimeoutException("child '" + name
-                    + "' did not answer within the timeout of the call, which is"
-                    + " distributed-supervisor.call-timeout unless the call has its own; it may have handled the"
-                    + " message, or may still handle it");
-        }
-        return full
-                ? new MailboxFullException("the mailbox of child '" + name
-                        + "' or the memory for messages on its node was full; nothing was"
-                        + " executed. Slow down, or raise distributed-supervisor.mailbox.capacity or"
-                        + " distributed-supervisor.mailbox.max-memory on its node")
-                : new ChildUnavailableException("child '" + name + "' could not be reached in time: " + delay
-                        + "; nothing was executed, try again");
     }
 
     private void finishLate(List<Pending> all) {
         for (Pending pending : all) {
-            finish(pending, null, deadlineFailure(pending));
+            finish(pending, null, ChannelFailures.late(name, pending, full, delay));
         }
     }
 }

@@ -36,6 +36,7 @@ public final class Channels {
     private final Queue<Channel> watched = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong sessions = new AtomicLong();
+    final AtomicLong callNumbers = new AtomicLong();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final LongAdder lateReplies = new LongAdder();
     final Supplier<String> self;

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.exception.CallCycleException;
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
@@ -9,6 +8,7 @@ import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.child.CurrentChild;
 import io.github.distributedsupervisor.internal.child.Envelope;
@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
-import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -25,21 +24,17 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends calls and casts, and converts the replies to answers and exceptions for the caller. */
 public final class Messenger {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
 
     private final Channels channels;
     private final MessageCodec codec;
@@ -47,14 +42,16 @@ public final class Messenger {
     private final Executor callbacks;
     private final SizeLimits limits;
     private final @Nullable Observing observing;
-    private final CallRules calls;
+    public final CallRules calls;
     private final TimeoutCauses causes;
     private final boolean expireCasts;
-    public final LimitedWarnings droppedCasts;
-    private final LongAdder lostCasts = new LongAdder();
+    public final DroppedCasts droppedCasts;
+    private final UUID sender;
+    private final boolean creates;
+    private final Map<String, OnceMethod> onceMethods;
 
     /** The bytes of the answers that wait for a thread to complete their futures. */
-    private final AtomicLong answerBytes = new AtomicLong();
+    private final AtomicLong answerBytes;
 
     /**
      * @param callbacks completes the futures of callers; must not drop tasks
@@ -72,7 +69,7 @@ public final class Messenger {
             boolean expireCasts) {
         this.causes = causes;
         this.expireCasts = expireCasts;
-        this.droppedCasts = new LimitedWarnings(LOG, time, 20, Duration.ofSeconds(10));
+        this.droppedCasts = new DroppedCasts(time);
         this.calls = calls;
         this.observing = observing;
         this.channels = channels;
@@ -80,6 +77,42 @@ public final class Messenger {
         this.limits = limits;
         this.time = time;
         this.callbacks = callbacks;
+        this.answerBytes = new AtomicLong();
+        this.sender = UUID.randomUUID();
+        this.creates = true;
+        this.onceMethods = Map.of();
+    }
+
+    private Messenger(Messenger base, boolean creates, Map<String, OnceMethod> onceMethods) {
+        this.causes = base.causes;
+        this.expireCasts = base.expireCasts;
+        this.droppedCasts = base.droppedCasts;
+        this.calls = base.calls;
+        this.observing = base.observing;
+        this.channels = base.channels;
+        this.codec = base.codec;
+        this.limits = base.limits;
+        this.time = base.time;
+        this.callbacks = base.callbacks;
+        this.answerBytes = base.answerBytes;
+        this.sender = base.sender;
+        this.creates = creates;
+        this.onceMethods = onceMethods;
+    }
+
+    /** A view of this messenger whose messages start no child of an on-demand type. */
+    public Messenger toExisting() {
+        return new Messenger(this, false, onceMethods);
+    }
+
+    public boolean creates() {
+        return creates;
+    }
+
+    /** A view of this messenger that knows which methods of an interface take effect once. */
+    public Messenger forInterface(Class<?> type) {
+        Map<String, OnceMethod> methods = OnceMethod.allOf(type);
+        return methods.isEmpty() ? this : new Messenger(this, creates, methods);
     }
 
     /** Encodes a message, unless it is immutable. */
@@ -198,6 +231,7 @@ public final class Messenger {
             CompletableFuture<@Nullable Object> answer,
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
+        RepeatableCall repeatable = repeatableOf(call);
         Payload sent = prepared(name, call.message());
         Map<String, String> context = merged(call.context(), contextFor(name));
         MessageObserver.Sending sending = observe(name, call.kind(), sent);
@@ -209,7 +243,7 @@ public final class Messenger {
         }
         List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
         Pending pending = new Pending(
-                call.kind(),
+                repeatable == null ? call.kind() : Envelope.Kind.INVOKE_ONCE,
                 sent,
                 callers,
                 time.nanos() + call.timeout().toNanos(),
@@ -218,9 +252,16 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, answer, reply, failure, senders);
+                    complete(call, repeatable, answer, reply, failure, senders);
                 }));
+        pending.repeatable = repeatable;
         send(name, pending, sending);
+    }
+
+    private @Nullable RepeatableCall repeatableOf(Call call) {
+        OnceMethod method =
+                onceMethods.isEmpty() ? null : onceMethods.get(call.message().signature());
+        return method == null ? null : new RepeatableCall(method, sender);
     }
 
     private static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
@@ -253,6 +294,8 @@ public final class Messenger {
     private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
         try {
             channels.whereabouts.requireAccess();
+            calls.once().requireNodesFor(name, pending.repeatable != null);
+            pending.creates = creates;
             channels.send(name, pending);
         } catch (RuntimeException e) {
             if (sending != null) {
@@ -264,20 +307,28 @@ public final class Messenger {
 
     private void complete(
             Call call,
+            @Nullable RepeatableCall repeatable,
             CompletableFuture<@Nullable Object> answer,
-            @Nullable Reply reply,
+            @Nullable Reply given,
             @Nullable RuntimeException failure,
             List<String> senders) {
         try {
-            if (failure != null) {
-                answer.completeExceptionally(causes.explain(failure, call.name(), senders));
-            } else if (reply instanceof Reply.Answer answered) {
+            Reply reply = given == null && repeatable != null
+                    ? repeatable.lastReply(call.message(), codec, time.epochMillis())
+                    : given;
+            if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
-            } else if (reply instanceof Reply.Failed failed) {
-                answer.completeExceptionally(calls.reader().read(call.name(), failed, call.declared()));
-            } else {
-                answer.completeExceptionally(failureOf(call.name(), reply));
+                return;
             }
+            Exception thrown;
+            if (reply instanceof Reply.Failed failed) {
+                thrown = calls.reader().read(call.name(), failed, call.declared());
+            } else {
+                thrown = reply == null && failure != null
+                        ? causes.explain(failure, call.name(), senders)
+                        : failureOf(call.name(), reply);
+            }
+            answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {
             answer.completeExceptionally(e);
         }
@@ -314,7 +365,7 @@ public final class Messenger {
         Pending pending = new Pending(kind, sent, List.of(), deadline, headers, (reply, failure) -> {
             boolean accepted = reply instanceof Reply.Accepted;
             if (!accepted) {
-                dropped(name, reply, failure);
+                droppedCasts.add(name, reply, failure);
             }
             if (sending != null) {
                 Throwable thrown = accepted ? null : failure != null ? failure : failureOf(name, reply);
@@ -323,22 +374,5 @@ public final class Messenger {
         });
         pending.lasting = !expireCasts;
         send(name, pending, sending);
-    }
-
-    private void dropped(String name, @Nullable Reply reply, @Nullable RuntimeException failure) {
-        lostCasts.increment();
-        RuntimeException cause = failure != null ? failure : failureOf(name, reply);
-        String what = cause instanceof InvalidMessageException
-                ? "dropped an invalid message"
-                : cause instanceof OutcomeUnknownException ? "may have dropped a cast" : "dropped a cast";
-        String why = cause instanceof ChildCallTimeoutException
-                ? "it has waited in the mailbox for 30 s. With distributed-supervisor.defaults=v0.3 or expire-casts=false, a cast in a mailbox does not expire"
-                : cause.getMessage();
-        droppedCasts.warn(what + " to child '" + name + "': " + why);
-    }
-
-    /** The number of dropped casts and sends. */
-    public long lostCasts() {
-        return lostCasts.sum();
     }
 }

@@ -39,6 +39,13 @@ final class Pending {
     /** Whether it is a cast that expires only while its child cannot be reached. Set before it is sent. */
     boolean lasting;
 
+    /** Whether it may start a child of an on-demand type. Set before it is sent. */
+    boolean creates = true;
+
+    /** Null unless it is a call that takes effect once. Set before it is sent. */
+    @Nullable
+    RepeatableCall repeatable;
+
     Pending(
             Envelope.Kind kind,
             Payload payload,
@@ -57,7 +64,16 @@ final class Pending {
     /** Creates the message to send. */
     Envelope envelope(String name, String sender, long session) {
         long remainingMillis = lasting ? NEVER_MILLIS : Math.max(1, (deadlineNanos - sentNanos) / 1_000_000);
-        return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, headers);
+        return new Envelope(
+                name,
+                kind,
+                payload,
+                remainingMillis,
+                callers,
+                sender,
+                session,
+                sequence,
+                repeatable == null ? headers : repeatable.number().addTo(headers));
     }
 
     /** The estimated number of bytes that this uses in memory. */
@@ -73,6 +89,9 @@ final class Pending {
     boolean finish(@Nullable Reply reply, @Nullable RuntimeException failure) {
         if (!done.compareAndSet(false, true)) {
             return false;
+        }
+        if (repeatable != null) {
+            repeatable.close();
         }
         result.accept(reply, failure);
         return true;

@@ -15,6 +15,11 @@ interface Whereabouts {
     /** Looks for the child in the records of the cluster. */
     CompletableFuture<Found> find(String name);
 
+    /** Like {@link #find}, but creates no child of an on-demand type. */
+    default CompletableFuture<Found> findExisting(String name) {
+        return find(name);
+    }
+
     /**
      * The result of a search.
      *
@@ -22,22 +27,27 @@ interface Whereabouts {
      * @param node the node of the child; null while it is starting or moving
      * @param refusal why it accepts no messages, or null
      * @param delay why it has no node yet, for the exception of callers whose time runs out
+     * @param remains the receipts in the tombstone of a child that has ended, or null
      */
     record Found(
-            boolean exists, @Nullable String node, @Nullable String refusal, String delay) {
-        static final Found NOTHING = new Found(false, null, null, "");
+            boolean exists, @Nullable String node, @Nullable String refusal, String delay, byte @Nullable [] remains) {
+        static final Found NOTHING = ended(null);
         static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
+        static Found ended(byte @Nullable [] remains) {
+            return new Found(false, null, null, "", remains);
+        }
+
         static Found at(String node) {
-            return new Found(true, node, null, "");
+            return new Found(true, node, null, "", null);
         }
 
         static Found refused(String why) {
-            return new Found(true, null, why, "");
+            return new Found(true, null, why, "", null);
         }
 
         static Found delayed(String why) {
-            return new Found(true, null, null, why);
+            return new Found(true, null, null, why, null);
         }
     }
 }

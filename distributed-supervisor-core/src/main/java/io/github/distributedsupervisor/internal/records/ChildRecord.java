@@ -6,10 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation the number of the newest instance. It only grows, so that writes of older instances can be refused
  * @param startId the id of the request that created the child
  * @param established whether the child has ever run. If it has not, a failed start removes it
- * @param state the state of the child that was saved last; null when there is none
+ * @param state the state of the child that was saved last, and its {@linkplain ReceiptFrame receipts}; null without both
  * @param history its restarts, failures and last move
- * @param changedAt when it entered this phase on this host, in epoch millis
+ * @param changedAt when it entered this phase on this host, in epoch millis. For a sleeping child that expires, since
+ *     when it is idle
  */
 public record ChildRecord(
         StoredSpec spec,
@@ -54,12 +52,6 @@ public record ChildRecord(
 
     private static final int RUN_BYTES = 100;
     private static final int FAILURE_BYTES = 4_000;
-    /** An outline keeps a state or arguments up to this size, because a second read would cost more than the copy. */
-    private static final int OUTLINE_BYTES = 1_024;
-    /** Of larger ones it keeps this many bytes, which tell their format, followed by {@link #LEFT_OUT}. */
-    private static final int HEAD_BYTES = 16;
-    /** Differs in each process, so no real value ends with it. */
-    private static final byte[] LEFT_OUT = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
 
     public String name() {
         return spec.name();
@@ -111,31 +103,12 @@ public record ChildRecord(
 
     /** This record without a large state and large arguments. A small record is returned as it is. */
     ChildRecord outline() {
-        if (!live() || !(isLarge(spec.arguments()) || isLarge(state))) {
+        if (!live() || !(Outlines.isLarge(spec.arguments()) || Outlines.isLarge(state))) {
             return this;
         }
-        return withSpec(spec.withArguments(shortened(spec.arguments())))
-                .with(incarnation, established, state == null ? null : shortened(state), history)
+        return withSpec(spec.withArguments(Outlines.shortened(spec.arguments())))
+                .with(incarnation, established, state == null ? null : Outlines.shortened(state), history)
                 .numbered(revision, changeId, incarnation);
-    }
-
-    private static byte[] shortened(byte[] bytes) {
-        return isLarge(bytes)
-                ? ByteBuffer.allocate(HEAD_BYTES + LEFT_OUT.length)
-                        .put(bytes, 0, HEAD_BYTES)
-                        .put(LEFT_OUT)
-                        .array()
-                : bytes;
-    }
-
-    private static boolean isShortened(byte @Nullable [] bytes) {
-        return bytes != null
-                && bytes.length == HEAD_BYTES + LEFT_OUT.length
-                && Arrays.equals(bytes, HEAD_BYTES, bytes.length, LEFT_OUT, 0, LEFT_OUT.length);
-    }
-
-    private static boolean isLarge(byte @Nullable [] bytes) {
-        return bytes != null && bytes.length > OUTLINE_BYTES;
     }
 
     /**
@@ -144,7 +117,7 @@ public record ChildRecord(
      * written: {@link Registry#read} returns the whole record.
      */
     public boolean isOutline() {
-        return isShortened(state) || isShortened(spec.arguments());
+        return Outlines.isShortened(state) || Outlines.isShortened(spec.arguments());
     }
 
     /** Guards each write, because it would destroy what an outline leaves out. */
@@ -160,7 +133,30 @@ public record ChildRecord(
     public long dueAt() {
         return spec.paused() || spec.notes().suspended()
                 ? Long.MAX_VALUE
-                : spec.runs().stream().mapToLong(StoredSpec.PlannedRun::next).min().orElse(Long.MAX_VALUE);
+                : spec.runs().stream()
+                        .mapToLong(StoredSpec.PlannedRun::next)
+                        .min()
+                        .orElse(expiresAt());
+    }
+
+    /** When a sleeping child is removed, in epoch millis; the largest number for never. A planned run keeps it. */
+    public long expiresAt() {
+        long idleMillis = spec.notes().expireMillis();
+        boolean stays = phase != Phase.PASSIVE
+                || idleMillis == 0
+                || !spec.runs().isEmpty()
+                || spec.paused()
+                || spec.notes().suspended();
+        return stays ? Long.MAX_VALUE : changedAt + idleMillis;
+    }
+
+    /** Whether a tombstone must keep receipts from this record. It cannot be made from an outline then. */
+    public boolean hasReceipts(long now) {
+        return ReceiptFrame.isNeeded(state, now);
+    }
+
+    private byte @Nullable [] receipts(long now) {
+        return hasReceipts(now) ? ReceiptFrame.withoutState(Objects.requireNonNull(requireWhole().state)) : null;
     }
 
     public boolean hostedBy(String member) {
@@ -205,7 +201,7 @@ public record ChildRecord(
                 nextIncarnation(previous == null ? 0 : previous.incarnation, lowest),
                 startId,
                 false,
-                null,
+                previous == null ? null : previous.receipts(now),
                 RestartHistory.NONE,
                 now);
     }
@@ -329,7 +325,8 @@ public record ChildRecord(
 
     /** Puts the child to sleep until the next message. */
     public ChildRecord passive(byte @Nullable [] newState, long now) {
-        return change(Phase.PASSIVE, null, null, now)
+        long since = spec.notes().expireMillis() == 0 ? now : now - spec.passivateMillis();
+        return change(Phase.PASSIVE, null, null, since)
                 .with(incarnation, established, newState != null ? newState : state, historyOfLeaving(now));
     }
 
@@ -401,7 +398,7 @@ public record ChildRecord(
         RestartHistory last = toBeTold ? RestartHistory.NONE.failed(failure) : RestartHistory.NONE;
         return withSpec(spec.withoutArguments())
                 .change(Phase.REMOVED, null, null, now)
-                .with(incarnation, established, null, last);
+                .with(incarnation, established, receipts(now), last);
     }
 
     /**

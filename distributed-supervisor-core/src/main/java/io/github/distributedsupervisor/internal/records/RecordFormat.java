@@ -21,8 +21,11 @@ import java.io.UncheckedIOException;
  */
 public final class RecordFormat {
 
-    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 8. */
+    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 9. */
     static final byte VERSION = 2;
+
+    /** Like 2, for a record with receipts. An earlier release would take them for a state that it may discard. */
+    static final byte WITH_RECEIPTS = 8;
     /** Each number takes four or eight bytes. */
     static final byte FIXED_WIDTH = 1;
     /** Older than 1 and 2. It is 1 without planned runs, and names the library's exceptions in their first package. */
@@ -47,7 +50,7 @@ public final class RecordFormat {
     }
 
     static void write(ChildRecord record, DataOutput out) throws IOException {
-        out.writeByte(VERSION);
+        out.writeByte(ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
         SpecFormat.write(record.spec(), out);
         writeNumber(record.revision(), out);
         writeId(record.changeId(), out);
@@ -64,7 +67,7 @@ public final class RecordFormat {
 
     static ChildRecord read(DataInput data) throws IOException {
         byte version = data.readByte();
-        if (version != EARLIEST && version != FIXED_WIDTH && version != VERSION) {
+        if (version != EARLIEST && version != FIXED_WIDTH && version != VERSION && version != WITH_RECEIPTS) {
             throw new IOException("this node cannot read child records of format " + version
                     + (version > LAST_USED ? "; upgrade it" : ", which no release has written"));
         }

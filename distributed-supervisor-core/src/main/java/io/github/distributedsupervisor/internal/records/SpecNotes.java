@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.internal.records;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Shutdown;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,16 +23,19 @@ import org.jspecify.annotations.Nullable;
  * @param declaredPin the node in the declaration or template. The child's own pin differs after an operator's move
  * @param chosenShutdown whether the shutdown was set explicitly, although it equals the default
  * @param suspended whether the child must not start, because its declaration was removed
+ * @param expireMillis how long the child must be idle before it is removed; 0 for never
  */
-public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean chosenShutdown, boolean suspended) {
+public record SpecNotes(
+        Origin origin, @Nullable NodePin declaredPin, boolean chosenShutdown, boolean suspended, long expireMillis) {
 
-    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false);
+    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, 0);
 
     private static final String MARK = ";";
     private static final String CHOSEN_SHUTDOWN = ";shutdown";
     private static final String SUSPENDED = ";suspended";
     private static final String PREFERRED = ";preferred=";
     private static final String REQUIRED = ";required=";
+    private static final String EXPIRES = ";expires=";
 
     /** Stored by name. */
     public enum Origin {
@@ -48,9 +53,14 @@ public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean ch
     }
 
     static SpecNotes of(ChildSpec spec) {
-        return spec.hasOwnShutdown() && isDefault(spec.shutdown())
-                ? new SpecNotes(Origin.UNKNOWN, null, true, false)
-                : NONE;
+        return WireValues.shared(
+                NONE,
+                new SpecNotes(
+                        Origin.UNKNOWN,
+                        null,
+                        spec.hasOwnShutdown() && isDefault(spec.shutdown()),
+                        false,
+                        spec.expireAfter().map(Duration::toMillis).orElse(0L)));
     }
 
     static boolean isDefault(Shutdown shutdown) {
@@ -61,7 +71,7 @@ public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean ch
         if (equals(NONE)) {
             return answers;
         }
-        List<String> texts = new ArrayList<>(answers);
+        List<String> texts = new ArrayList<>(expiryAmong(answers));
         if (origin != Origin.UNKNOWN) {
             texts.add(MARK + origin.name());
         }
@@ -74,6 +84,16 @@ public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean ch
         if (suspended) {
             texts.add(SUSPENDED);
         }
+        return texts;
+    }
+
+    /** The answers as version 0.2 sees them, which knows all notes but the expiry. */
+    public Set<String> expiryAmong(Set<String> answers) {
+        if (expireMillis == 0) {
+            return answers;
+        }
+        Set<String> texts = new TreeSet<>(answers);
+        texts.add(EXPIRES + expireMillis);
         return texts;
     }
 
@@ -90,13 +110,18 @@ public record SpecNotes(Origin origin, @Nullable NodePin declaredPin, boolean ch
             }
         }
         NodePin pin = null;
+        long expireMillis = 0;
         for (String text : read.answers()) {
             if (text.startsWith(PREFERRED) || text.startsWith(REQUIRED)) {
                 pin = new NodePin(text.substring(text.indexOf('=') + 1), text.startsWith(REQUIRED));
                 answers.remove(text);
+            } else if (text.startsWith(EXPIRES)) {
+                expireMillis = Long.parseLong(text.substring(EXPIRES.length()));
+                answers.remove(text);
             }
         }
-        SpecNotes notes = new SpecNotes(origin, pin, answers.remove(CHOSEN_SHUTDOWN), answers.remove(SUSPENDED));
+        SpecNotes notes =
+                new SpecNotes(origin, pin, answers.remove(CHOSEN_SHUTDOWN), answers.remove(SUSPENDED), expireMillis);
         return read.with(Set.copyOf(answers), WireValues.shared(NONE, notes));
     }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,11 +124,19 @@ public record StoredSpec(
                 spec.shutdown(),
                 spec.intensity().orElse(usual),
                 spec.pin().orElse(null),
-                spec.passivateAfter().map(Duration::toMillis).orElse(0L),
+                sleepMillisOf(spec),
                 spec.answers(),
                 runsOf(spec.schedules()),
                 false,
                 SpecNotes.of(spec));
+    }
+
+    /** Only a sleeping child expires, so it sleeps by then at the latest. */
+    private static long sleepMillisOf(ChildSpec spec) {
+        return Stream.concat(spec.passivateAfter().stream(), spec.expireAfter().stream())
+                .mapToLong(Duration::toMillis)
+                .min()
+                .orElse(0);
     }
 
     private static List<PlannedRun> runsOf(Map<String, Schedule> schedules) {
@@ -183,12 +192,14 @@ public record StoredSpec(
 
     /** A copy of a new spec that says where it comes from. */
     public StoredSpec from(SpecNotes.Origin origin) {
-        return with(new SpecNotes(origin, origin.isDeployed() ? pin : null, notes.chosenShutdown(), false));
+        return with(new SpecNotes(
+                origin, origin.isDeployed() ? pin : null, notes.chosenShutdown(), false, notes.expireMillis()));
     }
 
     /** A copy whose child must not start, or may start again. */
     public StoredSpec suspended(boolean suspended) {
-        return with(new SpecNotes(notes.origin(), notes.declaredPin(), notes.chosenShutdown(), suspended));
+        return with(new SpecNotes(
+                notes.origin(), notes.declaredPin(), notes.chosenShutdown(), suspended, notes.expireMillis()));
     }
 
     public StoredSpec with(SpecNotes newNotes) {

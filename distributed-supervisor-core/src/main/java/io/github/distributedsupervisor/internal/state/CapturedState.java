@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.state;
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -175,11 +176,17 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
 
     /** The position in a record's state at which the codec's bytes of the newest state begin. */
     public static int startOfNewest(byte[] kept) {
+        if (ReceiptFrame.isIn(kept)) {
+            return kept.length; // only states in the newest format have receipts
+        }
         return (kept.length >= 2 * Integer.BYTES && versionOf(kept) == TWO ? 3 : 1) * Integer.BYTES;
     }
 
     /** Replaces the codec's bytes of the newest state. The other one is read only by the classes that wrote it. */
     public static byte[] withNewest(byte[] kept, UnaryOperator<byte[]> change) {
+        if (ReceiptFrame.isIn(kept)) {
+            return kept;
+        }
         CapturedState both = of(kept);
         byte[] content = change.apply(Arrays.copyOfRange(both.newest, Integer.BYTES, both.newest.length));
         return new CapturedState(versioned(versionOf(both.newest), content), both.other).toBytes(Integer.MAX_VALUE);

@@ -33,17 +33,12 @@ public final class StateWrites {
         this.write = write;
     }
 
-    /** Whether this is the state that was given last. */
-    public synchronized boolean isNewest(byte[] state) {
-        return Arrays.equals(state, newest);
-    }
-
     /** Saves a state unless it is saved already. Waiters of one write are called in their order. */
     public void save(byte[] state, Waiter waiter) {
         Checkpoint known;
         CompletableFuture<Checkpoint> begun = null;
         synchronized (this) {
-            boolean changed = !isNewest(state);
+            boolean changed = !Arrays.equals(state, newest);
             newest = state;
             confirmed = changed ? null : confirmed;
             known = confirmed;

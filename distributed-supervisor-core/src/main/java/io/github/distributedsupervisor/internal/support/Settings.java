@@ -39,7 +39,8 @@ public record Settings(
         int failoverSlice,
         int directNodes,
         boolean eventsSuppressed,
-        Behaviour behaviour) {
+        Behaviour behaviour,
+        int maxStreams) {
 
     public Settings {
         nodes = Set.copyOf(nodes);

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -117,8 +116,8 @@ public final class SupervisorEndpoint {
         }
         try {
             ChildQuery query = new ChildQuery(
-                    prefix == null ? "" : prefix,
-                    contains == null ? "" : contains,
+                    TypedNames.partOf(prefix),
+                    TypedNames.partOf(contains),
                     status,
                     type,
                     node,
@@ -161,10 +160,11 @@ public final class SupervisorEndpoint {
     public @Nullable Object child(@Selector String child, @Nullable String supervisor) {
         refuseParameters("child");
         DistributedSupervisor found = supervisors.find(supervisor);
+        String name = TypedNames.nameOf(child);
         try {
-            return found == null || !isName(child)
+            return found == null || !TypedNames.isName(name)
                     ? null
-                    : found.operations().child(child).map(Detail::of).orElse(null);
+                    : found.operations().child(name).map(Detail::of).orElse(null);
         } catch (SupervisorException e) {
             return Outcome.late("read", child, String.valueOf(e.getMessage()));
         }
@@ -188,17 +188,20 @@ public final class SupervisorEndpoint {
         if (found == null) {
             return null;
         }
+        String name = TypedNames.nameOf(subject);
         try {
             return switch (topic) {
                 case "explain" ->
-                    isName(subject)
+                    TypedNames.isName(name)
                             ? found.operations()
-                                    .explain(subject)
+                                    .explain(name)
                                     .map(Explanation::of)
                                     .orElse(null)
                             : null;
                 case "history" ->
-                    isName(subject) ? History.of(subject, found.operations().history(subject)) : null;
+                    TypedNames.isName(name)
+                            ? History.of(name, found.operations().history(name))
+                            : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
                 case "nodes" ->
@@ -235,12 +238,13 @@ public final class SupervisorEndpoint {
             @Nullable String schedule,
             @Nullable String supervisor,
             SecurityContext security) {
+        String name = TypedNames.nameOf(child);
         return onChild(
                 action,
-                child,
+                name,
                 supervisor,
                 security,
-                found -> new ChildActions(found, child).find(action, node, schedule));
+                found -> new ChildActions(found, name).find(action, node, schedule));
     }
 
     /**
@@ -254,7 +258,8 @@ public final class SupervisorEndpoint {
     @DeleteOperation
     public WebEndpointResponse<Outcome> terminate(
             @Selector String child, @Nullable String supervisor, SecurityContext security) {
-        return onChild("terminate", child, supervisor, security, found -> () -> found.terminateChild(child));
+        String name = TypedNames.nameOf(child);
+        return onChild("terminate", name, supervisor, security, found -> () -> found.terminateChild(name));
     }
 
     private WebEndpointResponse<Outcome> onChild(
@@ -269,7 +274,7 @@ public final class SupervisorEndpoint {
             return Outcome.refused(action, child, foreign);
         }
         DistributedSupervisor found = supervisors.find(supervisor);
-        if (found == null || !isName(child)) {
+        if (found == null || !TypedNames.isName(child)) {
             return Outcome.unknown(action, child);
         }
         try {
@@ -385,15 +390,6 @@ public final class SupervisorEndpoint {
         return Stream.concat(supervisor.nodes().stream(), self)
                 .filter(node -> node.isCalled(text))
                 .findFirst();
-    }
-
-    private static boolean isName(String text) {
-        try {
-            ChildSpec.checkName(text);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     private static InvalidEndpointRequestException invalid(RuntimeException cause) {

@@ -7,11 +7,13 @@ import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.AotDetector;
@@ -34,6 +36,7 @@ final class SpringChildFactory implements ChildFactory {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final String beanName;
+    private final IdleTimes idleTimes;
     private final ChildParameters parameters;
     private final ChildCreators creators;
 
@@ -54,6 +57,7 @@ final class SpringChildFactory implements ChildFactory {
             ConfigurableListableBeanFactory beanFactory, String beanName, Class<? extends Child> childClass) {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
+        this.idleTimes = new IdleTimes(childClass, beanFactory::resolveEmbeddedValue);
         this.parameters = new ChildParameters(beanFactory, beanName);
         this.features = SingletonSupplier.of(() -> List.copyOf(
                 beanFactory.getBeansOfType(ChildFeature.class, false, false).values()));
@@ -141,6 +145,16 @@ final class SpringChildFactory implements ChildFactory {
     private Object ownerOf(Method method) {
         String owner = beanFactory.getMergedBeanDefinition(beanName).getFactoryBeanName();
         return owner != null ? beanFactory.getBean(owner) : beanFactory.getBean(method.getDeclaringClass());
+    }
+
+    @Override
+    public Optional<Duration> passivateAfter() {
+        return idleTimes.passivateAfter();
+    }
+
+    @Override
+    public Optional<Duration> expireAfter() {
+        return idleTimes.expireAfter();
     }
 
     @Override

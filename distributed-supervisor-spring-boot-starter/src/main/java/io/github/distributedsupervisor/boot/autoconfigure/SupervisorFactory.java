@@ -264,6 +264,8 @@ class SupervisorFactory {
                 .minResidency(properties.rebalance().minResidency())
                 .capacity(properties.mailbox().capacity(), properties.mailbox().maxInFlight())
                 .sizeLimits(bytes(properties.maxMessageSize()), bytes(properties.maxStateSize()))
+                .maxReceiptsSize(bytes(properties.maxReceiptsSize()))
+                .maxStreams(properties.streams().maxOpen())
                 .childThreads(properties.childThreads())
                 .backupCount(properties.backupCount())
                 .historySize(properties.historySize())

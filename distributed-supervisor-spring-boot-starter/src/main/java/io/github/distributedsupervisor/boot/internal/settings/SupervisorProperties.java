@@ -54,6 +54,10 @@ import org.springframework.util.unit.DataSize;
  *     node.
  * @param maxStateSize Maximum size of the state of a child. A larger state is refused as a checkpoint, and a child
  *     moves without it.
+ * @param maxReceiptsSize Maximum size of what one child remembers of calls that take effect once. Further such calls
+ *     are refused until receipts expire.
+ * @param streams Limits for streams.
+ * @param web Responses of Spring MVC and WebFlux.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
  *     virtual threads.
  * @param backupCount Number of backups of each record that other members keep, from 0 to 6. Use the same value on all nodes.
@@ -97,6 +101,9 @@ public record SupervisorProperties(
         @DefaultValue Mailbox mailbox,
         @DefaultValue("1MB") DataSize maxMessageSize,
         @DefaultValue("4MB") DataSize maxStateSize,
+        @DefaultValue("1MB") DataSize maxReceiptsSize,
+        @DefaultValue Streams streams,
+        @DefaultValue Web web,
         @DefaultValue("256") int childThreads,
         @DefaultValue("2") int backupCount,
         @DefaultValue("50000") int historySize,
@@ -153,6 +160,22 @@ public record SupervisorProperties(
      * @param enabled Whether to serve the console at /supervisor.
      */
     public record Console(@DefaultValue("false") boolean enabled) {}
+
+    /**
+     * Limits for streams.
+     *
+     * @param maxOpen Maximum number of streams that the children of this node serve, and of streams that this node
+     *     reads. Further subscriptions are refused.
+     */
+    public record Streams(@DefaultValue("20000") int maxOpen) {}
+
+    /**
+     * Responses of Spring MVC and WebFlux.
+     *
+     * @param problemDetails Whether a failed call that the application does not handle is answered with a fitting
+     *     status and problem details (RFC 9457). True with the defaults v0.3.
+     */
+    public record Web(@Nullable Boolean problemDetails) {}
 
     /**
      * The store that keeps the children when all nodes stop. It is the same for all supervisors of the application and

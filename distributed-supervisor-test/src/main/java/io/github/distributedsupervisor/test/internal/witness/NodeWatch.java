@@ -34,6 +34,7 @@ public final class NodeWatch implements ChildWatch {
 
     private final LifeLog log;
     private final int node;
+    private final LostAnswers lostAnswers;
     private final Object lock = new Object();
     private final Queue<Turn> waiting = new ArrayDeque<>();
     private final List<Executor> singleThreads = new ArrayList<>();
@@ -43,7 +44,8 @@ public final class NodeWatch implements ChildWatch {
     private int turns;
 
     /** Creates a watch for a running node. */
-    public NodeWatch(LifeLog log, int node) {
+    public NodeWatch(LifeLog log, int node, LostAnswers lostAnswers) {
+        this.lostAnswers = lostAnswers;
         this.log = log;
         this.node = node;
     }
@@ -73,6 +75,11 @@ public final class NodeWatch implements ChildWatch {
             @Override
             public String type() {
                 return maker.type();
+            }
+
+            @Override
+            public boolean losesAnswer() {
+                return lostAnswers.take(name);
             }
 
             @Override

@@ -1,0 +1,97 @@
+package io.github.distributedsupervisor;
+
+import io.github.distributedsupervisor.exception.InvalidNameException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Objects;
+
+/**
+ * Converts between the id of an entity and the name of its child, which is {@code type:id}. Characters that a name
+ * cannot have are written as {@code ~} and two hexadecimal digits for each of their bytes in UTF-8, as in {@code
+ * room:living~20room}. If that is too long, the whole id follows {@code ~~} in Base64. Each id has exactly one name.
+ */
+public final class EntityName {
+
+    private static final String PACKED = "~~";
+
+    private EntityName() {}
+
+    /**
+     * The name of an entity's child.
+     *
+     * @param type the type of the child
+     * @param id any text. 1 to 128 bytes in UTF-8 always fit, if the type has at most 26 characters
+     * @return the name
+     * @throws InvalidNameException when the id is empty or too long, or contains half of a surrogate pair
+     */
+    public static String of(String type, String id) {
+        if (type.isEmpty() || type.indexOf(':') >= 0 || !ChildName.isPlain(type)) {
+            throw new IllegalArgumentException(
+                    "invalid entity type '" + ChildName.excerpt(type) + "': use the characters A-Z a-z 0-9 . _ @ -");
+        }
+        int room = ChildName.LONGEST - type.length() - 1;
+        boolean plain = ChildName.isPlain(Objects.requireNonNull(id, "id"));
+        if (id.isEmpty()
+                || id.length() > room
+                || !(plain || StandardCharsets.UTF_8.newEncoder().canEncode(id))) {
+            throw invalid(type, id, room);
+        }
+        String written = plain ? id : escaped(id);
+        if (written.length() > room) {
+            written = PACKED
+                    + Base64.getUrlEncoder().withoutPadding().encodeToString(id.getBytes(StandardCharsets.UTF_8));
+        }
+        if (written.length() > room) {
+            throw invalid(type, id, room);
+        }
+        return type + ":" + written;
+    }
+
+    private static InvalidNameException invalid(String type, String id, int room) {
+        return new InvalidNameException("invalid id '" + ChildName.excerpt(id) + "' for the type '" + type
+                + "': use a text of 1 to " + (room - PACKED.length()) * 3 / 4 + " bytes in UTF-8");
+    }
+
+    /**
+     * Writes a part of an id as it appears in names, in order to search for it.
+     *
+     * @param text any text
+     * @return the text with each character escaped that a name cannot have
+     */
+    public static String escaped(String text) {
+        StringBuilder written = new StringBuilder();
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            if (ChildName.isPlain((char) each)) {
+                written.append((char) each);
+            } else {
+                written.append('~').append(HexFormat.of().withUpperCase().toHexDigits(each));
+            }
+        }
+        return written.toString();
+    }
+
+    /**
+     * The id in the name of a child.
+     *
+     * @param name a valid name
+     * @return the text after the first colon, as it was given to {@link #of}; the whole name if it has no colon
+     */
+    public static String idOf(String name) {
+        String written = name.substring(name.indexOf(':') + 1);
+        return written.startsWith(PACKED)
+                ? new String(Base64.getUrlDecoder().decode(written.substring(PACKED.length())), StandardCharsets.UTF_8)
+                : URLDecoder.decode(written.replace('~', '%'), StandardCharsets.UTF_8);
+    }
+
+    /** Whether {@link #of} returns this name for some id. No other spelling is valid, or an id would have two children. */
+    static boolean isCanonical(String name) {
+        int colon = name.indexOf(':');
+        try {
+            return colon > 0 && of(name.substring(0, colon), idOf(name)).equals(name);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

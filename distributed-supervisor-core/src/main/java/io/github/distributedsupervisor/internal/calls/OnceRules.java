@@ -1,0 +1,59 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.support.Settings;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Whether the cluster can promise that a call takes effect once, and how much a child may remember for that. */
+public final class OnceRules {
+
+    private final int maxBytes;
+    private final @Nullable String whyUnsafe;
+    private volatile Supplier<@Nullable String> earlierNodes = () -> null;
+
+    OnceRules(int maxBytes, @Nullable String whyUnsafe) {
+        this.maxBytes = maxBytes;
+        this.whyUnsafe = whyUnsafe;
+    }
+
+    public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
+        if (!settings.quorum().isOn()) {
+            return new OnceRules(
+                    maxBytes,
+                    "both sides of a split network would run the child. Set distributed-supervisor.cluster.type=database, or min-nodes=majority");
+        }
+        return new OnceRules(
+                maxBytes,
+                stored || settings.backupCount() > 0
+                        ? null
+                        : "its receipts would be lost with its node. Set distributed-supervisor.store.type=jdbc, or raise backup-count");
+    }
+
+    public int maxBytes() {
+        return maxBytes;
+    }
+
+    /** Null unless the settings break the promise. */
+    public @Nullable String whyUnsafe() {
+        return whyUnsafe;
+    }
+
+    /** Null unless a node could not read receipts. Called before each use of them. */
+    public @Nullable String earlierNodes() {
+        return earlierNodes.get();
+    }
+
+    public void findsEarlierNodesBy(Supplier<@Nullable String> search) {
+        earlierNodes = search;
+    }
+
+    /** Refuses what an earlier version cannot handle: a call that takes effect once, or a name with an escaped id. */
+    public void requireNodesFor(String child, boolean once) {
+        String why = (once && whyUnsafe == null) || child.indexOf('~') >= 0 ? earlierNodes() : null;
+        if (why != null) {
+            throw new NodeUnavailableException("nothing was sent to child '" + child + "': "
+                    + (once ? "the call must take effect once" : "its id has special characters") + ", but " + why);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.github.distributedsupervisor.internal.calls;
+
+import io.github.distributedsupervisor.exception.AnswerNotKeptException;
+import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OnceUnsupportedException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import org.jspecify.annotations.Nullable;
+
+/** Why a call that takes effect once gets no answer. Sent by name, in the place of the class of an exception. */
+public enum Rejection {
+    UNSUPPORTED,
+    EARLIER_NODE,
+    FULL,
+    KEY_MISSING,
+    KEY_REUSED,
+    INTERRUPTED,
+    NOT_KEPT;
+
+    /** No class has such a name. */
+    public String type() {
+        return "once:" + name();
+    }
+
+    /** Whether the child has refused a call without looking whether it was executed before. */
+    public static boolean ignoresReceipts(ExceptionReader.Failure failed) {
+        return failed.type().equals(UNSUPPORTED.type()) || failed.type().equals(EARLIER_NODE.type());
+    }
+
+    /** The exception for the caller; null when the failure is an exception of the child. */
+    static @Nullable SupervisorException in(ExceptionReader.Failure failed, String child) {
+        for (Rejection each : values()) {
+            if (failed.refused() && each.type().equals(failed.type())) {
+                return each.toException("child '" + child + "' " + failed.message());
+            }
+        }
+        return null;
+    }
+
+    private SupervisorException toException(String message) {
+        return switch (this) {
+            case UNSUPPORTED -> new OnceUnsupportedException(message);
+            case EARLIER_NODE -> new NodeUnavailableException(message);
+            case FULL -> new MailboxFullException(message);
+            case KEY_MISSING, KEY_REUSED -> new RequestKeyException(message, this == KEY_REUSED);
+            case INTERRUPTED -> new OutcomeUnknownException(message, null);
+            case NOT_KEPT -> new AnswerNotKeptException(message);
+        };
+    }
+}

@@ -1,0 +1,226 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
+import io.github.distributedsupervisor.internal.state.CapturedState;
+import io.github.distributedsupervisor.internal.state.Receipts;
+import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Restores and captures the state of one instance, together with its receipts. Used on the child's thread only. */
+final class InstanceState {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+
+    private final ChildInstance instance;
+    private final ChildProcess process;
+    private final String name;
+    private final ProcessServices services;
+
+    /** The last state of another version. It is saved together with each new state. */
+    private byte @Nullable [] otherState;
+
+    /** The state of a durable child that was captured last, without receipts. */
+    private byte @Nullable [] last;
+
+    /** Null until the child has one. */
+    private @Nullable Receipts receipts;
+
+    InstanceState(ChildInstance instance, ChildProcess process, ProcessServices services) {
+        this.instance = instance;
+        this.process = process;
+        this.name = process.name();
+        this.services = services;
+    }
+
+    /** Gives a new instance what its record has saved. */
+    void continueFrom(byte @Nullable [] saved) throws Exception {
+        if (saved != null && Receipts.areIn(saved)) {
+            receipts = Receipts.of(saved, services.time().epochMillis());
+        }
+        byte[] state = Receipts.stateIn(saved);
+        if (state != null && instance.child() instanceof Stateful<?> stateful) {
+            restore(CapturedState.of(state), stateful);
+        }
+    }
+
+    Receipts receipts() {
+        if (receipts == null) {
+            receipts = new Receipts();
+        }
+        return receipts;
+    }
+
+    /** What a tombstone keeps; null for nothing. */
+    byte @Nullable [] onlyReceipts() {
+        return receipts == null || receipts.bytes() == 0 ? null : receipts.addTo(new byte[0]);
+    }
+
+    /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
+    void captureAhead(Consumer<byte[]> keep) {
+        try {
+            keep.accept(stateOf((Stateful<?>) instance.child()));
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            LOG.debug("could not capture the state of child '{}' ahead of its stop", name, LogText.of(e));
+        }
+    }
+
+    /** Reports a class of states that cannot be saved now, and not first when a node stops. */
+    void inspect() {
+        String why = instance.child() instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
+                ? codec.inspectOnce(stateful)
+                : null;
+        if (why != null) {
+            LOG.error(
+                    "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
+                    name,
+                    LogText.of(why));
+            instance.owner().stateNotCaptured(process, why);
+        }
+    }
+
+    /**
+     * Restores the newest state. If this version of the class cannot read it, restores the last state of the other
+     * version and keeps the newest one too. If neither can be read, the start fails, because a start without state
+     * would overwrite the saved one.
+     */
+    private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
+        try {
+            CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
+            otherState = kept.otherThan(stateful.stateVersion());
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            byte[] before = kept.other();
+            // a durable child has answered calls from the newest state
+            if (before == null
+                    || instance.isDurable()
+                    || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
+                throw unreadable(e);
+            }
+            instance.makeAgain(); // the state may have been restored in part
+
+            restoreOther(before, e);
+            otherState = kept.newest();
+        }
+    }
+
+    private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
+        try {
+            CapturedState.restore((Stateful<?>) instance.child(), before, true, services.codec());
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            newestFailed.addSuppressed(e);
+            throw unreadable(newestFailed);
+        }
+        String why = FailureText.summaryOf(newestFailed) + "; it continues from its last state of version "
+                + CapturedState.versionOf(before);
+        LOG.warn("child '{}' cannot read its newest state: {}", name, LogText.of(why));
+        instance.owner().stateUnreadable(process, why);
+    }
+
+    private ChildStateUnreadableException unreadable(Throwable cause) {
+        String why = FailureText.summaryOf(cause);
+        instance.owner().stateUnreadable(process, why + "; the child does not start, and its saved state is kept");
+        return new ChildStateUnreadableException(
+                "child '" + name + "' does not start here, because its saved state cannot be read: " + why
+                        + ". The state is kept, and the child continues from it on a node whose class can read it. To"
+                        + " convert or discard the state, raise stateVersion and override upgradeState, or terminate the child",
+                cause);
+    }
+
+    /**
+     * Captures the state for the next instance. Returns null when the child has no state or the capture fails. After a
+     * failure, the next instance continues from the last checkpoint.
+     */
+    byte @Nullable [] capture() {
+        if (instance.isDisposed() || !(instance.child() instanceof Stateful<?> stateful)) {
+            return null;
+        }
+        try {
+            pruneReceipts();
+            return stateOf(stateful);
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            LOG.warn(
+                    "could not capture the state of child '{}'; it continues from its last checkpoint",
+                    name,
+                    LogText.of(e));
+            instance.owner().stateNotCaptured(process, FailureText.summaryOf(e));
+            return null;
+        }
+    }
+
+    /**
+     * Merges the state of another instance after a network split. If {@code mergeState} throws an exception, the child
+     * crashes. If the state cannot be read, this is reported and the state is ignored.
+     */
+    void mergeState(byte[] other, byte @Nullable [] common) {
+        if (!(instance.child() instanceof Stateful<?> stateful)) {
+            return;
+        }
+        if (Receipts.areIn(other)) {
+            return; // its unsaved calls are repeated, and would count twice
+        }
+        Runnable merging;
+        try {
+            merging = CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec());
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            String why = FailureText.summaryOf(e)
+                    + "; this state of another instance, which ran during a network split, is ignored";
+            instance.owner().stateUnreadable(process, why);
+            return;
+        }
+        instance.guard(merging);
+        instance.saveIfDurable();
+    }
+
+    /** The bytes to save. Receipts that expire are no reason for a write, so they go with the next change. */
+    byte[] stateOf(Stateful<?> stateful) {
+        byte[] state = withoutReceipts(stateful);
+        if (!Arrays.equals(state, last)) {
+            pruneReceipts();
+        }
+        last = instance.isDurable() ? state : null;
+        return receipts == null ? state : receipts.addTo(state);
+    }
+
+    private void pruneReceipts() {
+        if (receipts != null) {
+            receipts.prune(services.time().epochMillis());
+        }
+    }
+
+    private byte[] withoutReceipts(Stateful<?> stateful) {
+        byte[] newest = CapturedState.captureChecked(
+                stateful,
+                services.codec(),
+                state -> state.length > services.limits().state()
+                        || (last != null && Arrays.equals(last, withOther(state))));
+        return withOther(services.limits().checkState(name, newest));
+    }
+
+    byte @Nullable [] lastOrCurrent() {
+        return last != null ? last : current();
+    }
+
+    /** For a comparison; null when the state cannot be captured, as may be the case before the first message. */
+    byte @Nullable [] current() {
+        try {
+            return withoutReceipts((Stateful<?>) instance.child());
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            return null;
+        }
+    }
+
+    private byte[] withOther(byte[] newest) {
+        return new CapturedState(newest, otherState).toBytes(services.limits().state());
+    }
+}

@@ -1,0 +1,93 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The end that a child has asked for with {@code context.terminate()}. Its last answers wait until the record says so.
+ * Otherwise the child could come back after the loss of its node, although its caller was told that it has ended. Used
+ * on the child's thread only.
+ */
+final class Termination {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Termination.class);
+
+    /** The time that a reentrant child gets for its other open answers, such as those to long polls. */
+    private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
+
+    private final ChildInstance instance;
+    private final List<Consumer<Boolean>> waiters = new ArrayList<>();
+    private volatile Stage stage = Stage.REQUESTED;
+
+    private enum Stage {
+        /** A crash still takes it back, like the other changes of its message. */
+        REQUESTED,
+        /** It was sent to the record, or is about to be. */
+        DECIDED
+    }
+
+    Termination(ChildInstance instance) {
+        this.instance = instance;
+    }
+
+    /** Can be called on any thread. */
+    boolean isDecided() {
+        return stage == Stage.DECIDED;
+    }
+
+    void hold(Delivery delivery, Reply reply) {
+        await(recorded -> delivery.reply(recorded ? reply : new Reply.Lost("the end of the child was not confirmed")));
+    }
+
+    void whenRecorded(Runnable action) {
+        await(recorded -> {
+            if (recorded) {
+                action.run();
+            }
+        });
+    }
+
+    private void await(Consumer<Boolean> waiter) {
+        if (waiters.isEmpty() && instance.messages().awaitsAnswer()) {
+            instance.process().after(OTHER_ANSWERS, () -> instance.process().order(instance.messages()::giveUpAnswers));
+        }
+        waiters.add(waiter);
+    }
+
+    /** Writes the end into the record, together with the receipts that the tombstone will keep. */
+    void record(@Nullable DurableAnswers durable, boolean mayWait) {
+        stage = Stage.DECIDED;
+        if (durable != null) {
+            durable.settle(
+                    mayWait ? StopReason.TERMINATED : StopReason.FENCED); // no earlier state may follow this write
+        }
+        CompletableFuture<?> written = instance.owner()
+                .terminating(instance.process(), instance.state().onlyReceipts());
+        try {
+            if (mayWait) {
+                instance.confirmed("the end", written);
+                release(true);
+            }
+        } catch (SupervisorException e) {
+            LOG.debug(
+                    "child '{}' stops before its end is confirmed",
+                    instance.process().name(),
+                    e);
+        } finally {
+            written.cancel(false);
+        }
+    }
+
+    void release(boolean recorded) {
+        waiters.forEach(waiter -> waiter.accept(recorded));
+        waiters.clear();
+    }
+}

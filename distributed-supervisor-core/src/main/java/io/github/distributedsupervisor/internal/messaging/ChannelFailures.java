@@ -1,0 +1,64 @@
+package io.github.distributedsupervisor.internal.messaging;
+
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.SharedSpace;
+import org.jspecify.annotations.Nullable;
+
+/** The exceptions for messages that a {@link Channel} gives up. */
+final class ChannelFailures {
+
+    private ChannelFailures() {}
+
+    static MailboxFullException noSpace(String name, Pending pending, SharedSpace all) {
+        return new MailboxFullException("a message of " + pending.size() + " bytes to child '" + name
+                + "' does not fit into the memory for messages: this node is already sending " + all.used()
+                + " of at most " + all.limit()
+                + " bytes; slow down, or raise distributed-supervisor.mailbox.max-memory");
+    }
+
+    static SupervisorException unreachable(String name, Whereabouts.@Nullable Found found) {
+        String refusal = found == null ? null : found.refusal();
+        return refusal == null
+                ? new ChildNotFoundException("there is no child '" + name
+                        + "'; check the name, or start it first, for example with getOrStart. Declared children"
+                        + " (ChildSpec beans and properties) start in the background: wait until whereis finds them")
+                : new ChildUnavailableException("child '" + name + "' " + refusal);
+    }
+
+    static IllegalStateException closed(String name) {
+        return new IllegalStateException("the supervisor is closed; nothing was sent to child '" + name + "'");
+    }
+
+    static SupervisorException late(String name, Pending pending, boolean full, String delay) {
+        if (pending.delivered) {
+            return new ChildCallTimeoutException("child '" + name
+                    + "' did not answer within the timeout of the call, which is"
+                    + " distributed-supervisor.call-timeout unless the call has its own; it may have handled the"
+                    + " message, or may still handle it");
+        }
+        return full
+                ? new MailboxFullException("the mailbox of child '" + name
+                        + "' or the memory for messages on its node was full; nothing was"
+                        + " executed. Slow down, or raise distributed-supervisor.mailbox.capacity or"
+                        + " distributed-supervisor.mailbox.max-memory on its node")
+                : new ChildUnavailableException("child '" + name + "' could not be reached in time: " + delay
+                        + "; nothing was executed, try again");
+    }
+
+    static MailboxFullException tooMany(String name, int capacity) {
+        return new MailboxFullException("too many messages of this node are waiting for child '" + name + "' ("
+                + capacity + "); slow down, or raise distributed-supervisor.mailbox.capacity");
+    }
+
+    static RuntimeException cutShort(String name, Pending pending) {
+        return pending.delivered
+                ? new OutcomeUnknownException(
+                        "the supervisor is closed; child '" + name + "' may or may not have handled the message", null)
+                : closed(name);
+    }
+}

@@ -1,0 +1,64 @@
+package io.github.distributedsupervisor.internal.records;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the receipts of calls before the state of a child, so that both are saved together. The format is {@link #MARK},
+ * the length of the receipts, the time until which they are needed, the receipts, and the state. A tombstone, and the
+ * child that follows it, have receipts without a state.
+ */
+public final class ReceiptFrame {
+
+    /** Takes the place of the version of a state. No real state has this version. */
+    private static final int MARK = 0x8D57_A7E8;
+
+    private static final int LENGTH_AT = 4;
+    private static final int UNTIL_AT = 8;
+
+    /** An outline keeps just as many bytes. */
+    private static final int HEAD = 16;
+
+    private ReceiptFrame() {}
+
+    /** Creates a frame, whose position is where the caller must write the receipts. */
+    public static ByteBuffer around(byte[] state, int length, long until) {
+        return ByteBuffer.allocate(HEAD + length + state.length)
+                .put(HEAD + length, state)
+                .putInt(MARK)
+                .putInt(length)
+                .putLong(until);
+    }
+
+    public static boolean isIn(byte @Nullable [] saved) {
+        return saved != null && saved.length >= HEAD && ByteBuffer.wrap(saved).getInt() == MARK;
+    }
+
+    static boolean isNeeded(byte @Nullable [] saved, long now) {
+        return saved != null && isIn(saved) && ByteBuffer.wrap(saved).getLong(UNTIL_AT) > now;
+    }
+
+    /** Empty when there are none. */
+    public static ByteBuffer receiptsOf(byte @Nullable [] saved) {
+        return saved != null && isIn(saved)
+                ? ByteBuffer.wrap(saved, HEAD, endOf(saved) - HEAD)
+                : ByteBuffer.allocate(0);
+    }
+
+    /** Null when there is none. */
+    public static byte @Nullable [] stateOf(byte @Nullable [] saved) {
+        if (saved == null || !isIn(saved)) {
+            return saved;
+        }
+        return endOf(saved) == saved.length ? null : Arrays.copyOfRange(saved, endOf(saved), saved.length);
+    }
+
+    static byte[] withoutState(byte[] saved) {
+        return Arrays.copyOf(saved, endOf(saved));
+    }
+
+    private static int endOf(byte[] saved) {
+        return HEAD + ByteBuffer.wrap(saved).getInt(LENGTH_AT);
+    }
+}

@@ -1,0 +1,242 @@
+package io.github.distributedsupervisor.internal.state;
+
+import io.github.distributedsupervisor.internal.records.ReceiptFrame;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a child remembers of the calls that take effect once. A receipt is dropped only when no repetition of its call
+ * can be executed any more. All times are in epoch millis. Not thread-safe.
+ */
+public final class Receipts {
+
+    /** The answer of a call that has begun, but not ended. */
+    private static final byte[] OPEN = {};
+
+    private static final long PRUNE_MILLIS = 1_000;
+
+    private final Map<Id, Receipt> keyed = new LinkedHashMap<>();
+    private final Map<UUID, Sender> senders = new LinkedHashMap<>();
+    private int bytes;
+    private long prunedAt;
+
+    /**
+     * Identifies a call.
+     *
+     * @param source the sending process, or the hash of a request key
+     * @param number the sender's number for the call, from 1; 0 for a request key
+     */
+    public record Id(UUID source, long number) {
+
+        public static Id ofKey(UUID hash) {
+            return new Id(hash, 0);
+        }
+
+        public boolean isKey() {
+            return number == 0;
+        }
+    }
+
+    /** The receipt of one call. */
+    public static final class Receipt {
+
+        private static final int BYTES = 34;
+
+        private final Id id;
+        private final long arguments;
+        private final long until;
+        private final byte[] answer;
+
+        private Receipt(Id id, long arguments, long until, byte[] answer) {
+            this.id = id;
+            this.arguments = arguments;
+            this.until = until;
+            this.answer = answer;
+        }
+
+        /** The hash of the method and its arguments; 0 without a request key. */
+        public long arguments() {
+            return arguments;
+        }
+
+        /** Null until the call has ended. */
+        public byte @Nullable [] answer() {
+            return answer.length == 0 ? null : answer;
+        }
+
+        private int bytes() {
+            return BYTES + answer.length;
+        }
+    }
+
+    /** A process that numbers its calls. */
+    private static final class Sender {
+
+        static final int BYTES = 32;
+
+        final NavigableMap<Long, Receipt> receipts = new TreeMap<>();
+        long lowestOpen;
+        long until;
+    }
+
+    /** Reads the receipts before a saved state, without those that have expired. */
+    public static Receipts of(byte @Nullable [] saved, long now) {
+        Receipts all = new Receipts();
+        ByteBuffer in = ReceiptFrame.receiptsOf(saved);
+        for (int left = in.hasRemaining() ? in.getInt() : 0; left > 0; left--) {
+            all.heardFrom(new UUID(in.getLong(), in.getLong()), in.getLong(), in.getLong());
+        }
+        while (in.hasRemaining()) {
+            all.put(read(in));
+        }
+        all.prune(now);
+        return all;
+    }
+
+    /** The receipt of a numbered call has no time of its own, and has its number in the place of the arguments. */
+    private static Receipt read(ByteBuffer in) {
+        UUID source = new UUID(in.getLong(), in.getLong());
+        long value = in.getLong();
+        long until = in.getLong();
+        byte[] answer = new byte[in.getShort()];
+        in.get(answer);
+        return until == 0
+                ? new Receipt(new Id(source, value), 0, 0, answer)
+                : new Receipt(Id.ofKey(source), value, until, answer);
+    }
+
+    private static void write(Receipt receipt, ByteBuffer out) {
+        boolean isKey = receipt.id.isKey();
+        write(receipt.id.source(), out)
+                .putLong(isKey ? receipt.arguments : receipt.id.number())
+                .putLong(isKey ? receipt.until : 0)
+                .putShort((short) receipt.answer.length)
+                .put(receipt.answer);
+    }
+
+    private static ByteBuffer write(UUID id, ByteBuffer out) {
+        return out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+    }
+
+    /** The bytes to save: the state itself when there are no receipts. */
+    public byte[] addTo(byte[] state) {
+        if (bytes == 0) {
+            return state;
+        }
+        long until = 0;
+        for (Receipt receipt : keyed.values()) {
+            until = Math.max(until, receipt.until);
+        }
+        for (Sender sender : senders.values()) {
+            until = Math.max(until, sender.until);
+        }
+        ByteBuffer out =
+                ReceiptFrame.around(state, Integer.BYTES + bytes, until).putInt(senders.size());
+        senders.forEach(
+                (id, sender) -> write(id, out).putLong(sender.lowestOpen).putLong(sender.until));
+        senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> write(receipt, out)));
+        keyed.values().forEach(receipt -> write(receipt, out));
+        return out.array();
+    }
+
+    /** Notes that a sender waits for no call below a number, and drops the receipts of those. */
+    public void heardFrom(UUID id, long lowestOpen, long until) {
+        Sender sender = senders.get(id);
+        if (sender == null) {
+            sender = new Sender();
+            senders.put(id, sender);
+            bytes += Sender.BYTES;
+        }
+        sender.lowestOpen = Math.max(sender.lowestOpen, lowestOpen);
+        sender.until = Math.max(sender.until, until);
+        drop(sender.receipts.headMap(sender.lowestOpen).values());
+    }
+
+    private void drop(Collection<Receipt> receipts) {
+        receipts.forEach(this::uncount);
+        receipts.clear();
+    }
+
+    private void uncount(@Nullable Receipt receipt) {
+        bytes -= receipt == null ? 0 : receipt.bytes();
+    }
+
+    /** Whether the sender no longer waits for this call. It may have run, although it has no receipt. */
+    public boolean isClosed(Id id) {
+        if (id.isKey()) {
+            return false;
+        }
+        Sender sender = senders.get(id.source());
+        return sender == null || id.number() < sender.lowestOpen;
+    }
+
+    public @Nullable Receipt find(Id id) {
+        if (id.isKey()) {
+            return keyed.get(id);
+        }
+        Sender sender = senders.get(id.source());
+        return sender == null ? null : sender.receipts.get(id.number());
+    }
+
+    public void begin(Id id, long arguments, long until) {
+        put(new Receipt(id, arguments, until, OPEN));
+    }
+
+    public void end(Id id, long arguments, long until, byte[] answer) {
+        put(new Receipt(id, arguments, until, answer));
+    }
+
+    private void put(Receipt receipt) {
+        Id id = receipt.id;
+        if (!isClosed(id)) {
+            bytes += receipt.bytes();
+            uncount(
+                    id.isKey()
+                            ? keyed.put(id, receipt)
+                            : Objects.requireNonNull(senders.get(id.source()))
+                                    .receipts
+                                    .put(id.number(), receipt));
+        }
+    }
+
+    /** Frees the request key of a call that has had no effect. */
+    public void cancel(Id id) {
+        uncount(keyed.remove(id));
+    }
+
+    /** Drops what has expired. It looks at all receipts, so it does that at most once a second. */
+    public void prune(long now) {
+        if (now - prunedAt < PRUNE_MILLIS) {
+            return;
+        }
+        prunedAt = now;
+        keyed.values().removeIf(receipt -> receipt.until <= now);
+        senders.values().removeIf(sender -> sender.until <= now);
+        bytes = bytesOf(keyed.values());
+        senders.values().forEach(sender -> bytes += Sender.BYTES + bytesOf(sender.receipts.values()));
+    }
+
+    private static int bytesOf(Collection<Receipt> receipts) {
+        return receipts.stream().mapToInt(Receipt::bytes).sum();
+    }
+
+    public int bytes() {
+        return bytes;
+    }
+
+    /** The part of the saved bytes that is the state of the child; null when there are only receipts. */
+    public static byte @Nullable [] stateIn(byte @Nullable [] saved) {
+        return ReceiptFrame.stateOf(saved);
+    }
+
+    public static boolean areIn(byte[] saved) {
+        return ReceiptFrame.isIn(saved);
+    }
+}

@@ -1,0 +1,52 @@
+package io.github.distributedsupervisor.internal.support;
+
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads and checks the durations in annotations. */
+public final class Durations {
+
+    private static final Pattern SIMPLE = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^:}]*:([^}]*)}");
+    private static final Duration LATEST_EXPIRY = Duration.ofDays(36_525);
+
+    private Durations() {}
+
+    /** Reads a text such as {@code 30d} or {@code PT2M}. A placeholder stands for its default, and a blank text for none. */
+    public static Optional<Duration> parse(String what, String text) {
+        String value = PLACEHOLDER.matcher(text).replaceAll("$1").strip();
+        Matcher simple = SIMPLE.matcher(value);
+        if (simple.matches()) {
+            return Optional.of(Duration.of(Long.parseLong(simple.group(1)), unitOf(simple.group(2))));
+        }
+        try {
+            return value.isEmpty() ? Optional.empty() : Optional.of(Duration.parse(value));
+        } catch (DateTimeParseException e) {
+            String advice = value.contains("${")
+                    ? "no properties are available here, so give the placeholder a default"
+                    : "write a number and one of the units ms, s, m, h and d";
+            throw new IllegalArgumentException(what + " is '" + text + "'; " + advice, e);
+        }
+    }
+
+    private static ChronoUnit unitOf(String suffix) {
+        return switch (suffix) {
+            case "ms" -> ChronoUnit.MILLIS;
+            case "s" -> ChronoUnit.SECONDS;
+            case "m" -> ChronoUnit.MINUTES;
+            case "h" -> ChronoUnit.HOURS;
+            default -> ChronoUnit.DAYS;
+        };
+    }
+
+    public static Duration checkExpiry(Duration idle) {
+        if (idle.compareTo(Duration.ofMillis(1)) < 0 || idle.compareTo(LATEST_EXPIRY) > 0) {
+            throw new IllegalArgumentException("expireAfter must be from a millisecond to 100 years, but is " + idle);
+        }
+        return idle;
+    }
+}

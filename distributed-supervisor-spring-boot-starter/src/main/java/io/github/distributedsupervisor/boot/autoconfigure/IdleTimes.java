@@ -1,0 +1,49 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.StringValueResolver;
+
+/** Reads the times in the {@link SupervisedChild} annotation of a class, and resolves their placeholders. */
+record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
+
+    Optional<Duration> passivateAfter() {
+        return read("passivateAfter", SupervisedChild::passivateAfter, ChildSpec::passivateAfter);
+    }
+
+    Optional<Duration> expireAfter() {
+        return read("expireAfter", SupervisedChild::expireAfter, ChildSpec::expireAfter);
+    }
+
+    private Optional<Duration> read(
+            String attribute, Function<SupervisedChild, String> value, BiConsumer<ChildSpec, Duration> check) {
+        SupervisedChild annotation = childClass.getAnnotation(SupervisedChild.class);
+        String written = annotation == null ? "" : value.apply(annotation);
+        try {
+            String text = Objects.toString(placeholders.resolveStringValue(written), "")
+                    .strip();
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            if (Character.isDigit(text.charAt(text.length() - 1))) {
+                throw new IllegalArgumentException("'" + text + "' has no unit");
+            }
+            Duration time = DurationStyle.detectAndParse(text);
+            check.accept(ChildSpec.of(childClass.getName()), time);
+            return Optional.of(time);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidSupervisorSetupException(
+                    "@SupervisedChild(" + attribute + " = \"" + written + "\") on " + childClass.getName()
+                            + " is not valid: " + e.getMessage() + ".",
+                    "Write a positive time with its unit, such as 2m or 30d, and set the property of each placeholder.",
+                    e);
+        }
+    }
+}

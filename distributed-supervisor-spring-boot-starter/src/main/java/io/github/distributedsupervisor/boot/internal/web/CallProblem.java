@@ -1,0 +1,133 @@
+package io.github.distributedsupervisor.boot.internal.web;
+
+import io.github.distributedsupervisor.exception.AnswerNotKeptException;
+import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.InvalidNameException;
+import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.boot.json.JsonWriter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.ProblemDetail;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.bind.annotation.ResponseStatus;
+
+/**
+ * The response to a failed call. The library's own messages name nodes and settings, so they go to the log, and the
+ * client gets a fixed text.
+ */
+record CallProblem(ProblemDetail body, HttpHeaders headers) {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(CallProblem.class);
+
+    /** Null when the failure is the application's own. */
+    static @Nullable CallProblem of(Throwable failure) {
+        if (failure instanceof CompletionException || failure instanceof ExecutionException) {
+            return failure.getCause() == null ? null : of(failure.getCause());
+        }
+        if (failure instanceof ChildInvocationException invocation && !invocation.crashed()) {
+            return ofAnswer(invocation);
+        }
+        if (!(failure instanceof SupervisorException || failure instanceof InvalidNameException)) {
+            return null;
+        }
+        CallProblem problem = ofLibrary(failure);
+        LOGGER.atLevel(problem.body.getStatus() < 500 ? Level.DEBUG : Level.WARN)
+                .log(
+                        "A request is answered with status {}: {}",
+                        problem.body.getStatus(),
+                        failure.toString().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " "));
+        return problem;
+    }
+
+    private static CallProblem ofLibrary(Throwable failure) {
+        if (failure instanceof ChildNotFoundException) {
+            return with(HttpStatus.NOT_FOUND, "There is nothing with this id.");
+        }
+        if (failure instanceof InvalidNameException) {
+            return with(HttpStatus.BAD_REQUEST, "The id is not valid.");
+        }
+        if (failure instanceof RequestKeyException key) {
+            return key.reused()
+                    ? with(HttpStatusCode.valueOf(422), "The key was already used for a different request.")
+                    : with(HttpStatus.BAD_REQUEST, "The request needs a key.");
+        }
+        if (failure instanceof ChildAlreadyStartedException) {
+            return with(HttpStatus.CONFLICT, "This id is taken.");
+        }
+        if (failure instanceof AnswerNotKeptException) {
+            return with(
+                    HttpStatus.CONFLICT, "The request was carried out earlier, but its answer is no longer available.");
+        }
+        if (failure instanceof ChildUnavailableException
+                || failure instanceof MailboxFullException
+                || failure instanceof NodeUnavailableException) {
+            CallProblem problem =
+                    with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
+            problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
+            return problem;
+        }
+        if (failure instanceof ChildCallTimeoutException || failure instanceof OutcomeUnknownException) {
+            return with(HttpStatus.GATEWAY_TIMEOUT, "The request may or may not have been carried out.");
+        }
+        return with(HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed.");
+    }
+
+    private static @Nullable CallProblem ofAnswer(ChildInvocationException answer) {
+        Throwable copy = answer.getCause();
+        if (copy instanceof ErrorResponse response) {
+            return new CallProblem(response.getBody(), response.getHeaders());
+        }
+        ResponseStatus status = AnnotatedElementUtils.findMergedAnnotation(
+                copy != null ? copy.getClass() : classOf(answer), ResponseStatus.class);
+        return status == null ? null : with(status.code(), status.reason().isEmpty() ? null : status.reason());
+    }
+
+    /** For an exception whose fields could not be sent. The class is not initialized. */
+    private static Class<?> classOf(ChildInvocationException answer) {
+        try {
+            return ClassUtils.forName(answer.remoteType(), null);
+        } catch (ClassNotFoundException | LinkageError e) {
+            return Exception.class;
+        }
+    }
+
+    private static CallProblem with(HttpStatusCode status, @Nullable String detail) {
+        return new CallProblem(ProblemDetail.forStatusAndDetail(status, detail), new HttpHeaders());
+    }
+
+    /** Needs no JSON library, and ignores what the client accepts, so that the status is never replaced by 406. */
+    byte[] toJson(String path) {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put("type", Objects.toString(body.getType(), null));
+        members.put("title", body.getTitle());
+        members.put("status", body.getStatus());
+        members.put("detail", body.getDetail());
+        members.put("instance", path);
+        if (body.getProperties() != null) {
+            body.getProperties().forEach(members::putIfAbsent);
+        }
+        members.values().removeIf(Objects::isNull);
+        return JsonWriter.standard().writeToString(members).getBytes(StandardCharsets.UTF_8);
+    }
+}
