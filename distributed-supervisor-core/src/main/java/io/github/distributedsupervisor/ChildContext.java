@@ -6,14 +6,17 @@ import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 /**
  * Gives a running child its name, timers, reminders and checkpoints. Each instance of a child has its own context,
  * which is valid until the instance has stopped. Timers run like messages: one at a time, and never while the child
  * handles a message.
  *
- * <p>Call {@link #checkpoint}, {@link #remind} and {@link #cancelReminder} only from the child's own methods and
- * timers. All other methods may be called on any thread.
+ * <p>Call {@link #checkpoint}, {@code consume}, {@link #remind} and {@link #cancelReminder} only from the child's own
+ * methods and timers. All other methods may be called on any thread.
  */
 public interface ChildContext {
 
@@ -84,6 +87,40 @@ public interface ChildContext {
      * @return the timer
      */
     Timer scheduleAtFixedRate(Duration initialDelay, Duration period, Runnable action);
+
+    /**
+     * Subscribes to a publisher, and hands its signals to this child as if each were a message. The handlers can change
+     * the state, and the child answers calls in between. At most 32 elements are requested ahead. The subscription keeps
+     * the child awake, and is cancelled when this instance stops. An exception from a handler is a crash.
+     *
+     * @param source for a {@code Flux}, use Reactor's {@code JdkFlowAdapter}
+     * @param onNext gets each element
+     * @param onError gets the failure of the source
+     * @param onComplete runs after the last element
+     * @param <T> the type of the elements
+     * @return cancels the subscription
+     * @throws IllegalStateException when this is not called on the child's own thread
+     */
+    default <T> Consumption consume(
+            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a publisher");
+    }
+
+    /**
+     * Hands the result of a future to this child as if it were a message. The future keeps the child awake, and is
+     * cancelled when this instance stops. An exception from a handler is a crash.
+     *
+     * @param source for a {@code Mono}, use its {@code toFuture()}
+     * @param onResult gets the result, also if that is null
+     * @param onError gets the failure of the future
+     * @param <T> the type of the result
+     * @return cancels the future
+     * @throws IllegalStateException when this is not called on the child's own thread
+     */
+    default <T> Consumption consume(
+            CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a future");
+    }
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to

@@ -31,6 +31,7 @@ import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.LossForecast;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -392,6 +393,23 @@ final class DefaultOperations implements SupervisorOperations {
         } catch (ExecutionException | TimeoutException e) {
             return null;
         }
+    }
+
+    @Override
+    public OpenStreams localStreams() {
+        return parts.messenger().streams.count();
+    }
+
+    @Override
+    public Map<String, OpenStreams> streams() {
+        Map<String, CompletableFuture<@Nullable OpenStreams>> asked = new HashMap<>();
+        parts.directory()
+                .nodes()
+                .forEach(node -> asked.put(node.id(), parts.messenger().streams.countOn(node.id())));
+        long deadline = Time.SYSTEM.millis() + LATE_MILLIS;
+        Map<String, OpenStreams> counts = new HashMap<>();
+        asked.forEach((node, answer) -> counts.compute(node, (key, none) -> await(answer, deadline)));
+        return counts;
     }
 
     @Override

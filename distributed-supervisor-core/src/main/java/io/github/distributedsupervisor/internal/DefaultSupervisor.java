@@ -359,6 +359,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public void beginShutdown() {
+        parts.messenger().streams.beginShutdown();
         parts.node().beginShutdown();
     }
 
@@ -379,6 +380,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                     parts.recorder().write();
                 }
                 coordinators.close();
+                parts.messenger().streams.close();
                 parts.channels().close();
                 parts.messenger().droppedCasts.summarizeNow();
                 parts.host().close();

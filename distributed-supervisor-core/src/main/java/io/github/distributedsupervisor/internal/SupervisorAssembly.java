@@ -30,6 +30,7 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
@@ -41,6 +42,7 @@ import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.MapRecords;
 import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -49,7 +51,6 @@ import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
-import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -185,6 +186,15 @@ public final class SupervisorAssembly {
         watch.attach(threads.control());
         watch.attach(threads.timer());
         Observing observing = plan.observer() == null ? null : new Observing(name, plan.observer());
+        SharedSpace space = new SharedSpace(settings.messageMemory());
+        Streams streams = new Streams(new Streams.Parts(
+                new ClusterStreams(directory, transport, threads.timer()),
+                codec,
+                ClusterStreams.threads(name, plan.classLoader()),
+                time,
+                space,
+                20_000));
+        transport.receivesThrough(streams);
         ProcessServices services = new ProcessServices(
                 watch.hold(threads.children()),
                 threads.timer(),
@@ -198,7 +208,8 @@ public final class SupervisorAssembly {
                 name,
                 observing,
                 guard::holds,
-                plan.calls());
+                plan.calls(),
+                streams.invoker());
         ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         ChildHost host = new ChildHost(new ChildHost.Parts(
@@ -228,7 +239,14 @@ public final class SupervisorAssembly {
                 // a node that has left needs no lease to ask the coordinators
                 () -> guard.isCutOff() && !Objects.requireNonNull(runtime.get()).hasLeft(),
                 child -> Objects.requireNonNull(supervisor.get()).wake(child));
-        Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
+        Channels channels = new Channels(
+                directory::self,
+                whereabouts,
+                (to, envelope, replyTo) -> streams.transmit(to, envelope, replyTo, host::deliver),
+                time,
+                threads.timer(),
+                new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space));
+        directory.onEmptied(channels::avoid);
         NodeRuntime node = new NodeRuntime(
                 new NodeContext(hazelcast, directory, records, transport, threads, guard, time, settings),
                 host,
@@ -241,6 +259,7 @@ public final class SupervisorAssembly {
                 new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
         Messenger messenger = new Messenger(
                 channels,
+                streams,
                 codec,
                 limits,
                 time,
@@ -316,31 +335,5 @@ public final class SupervisorAssembly {
                         closed::get)
                 : null;
         return new NodeEvents(events, plan.nodeMonitoring(), claims);
-    }
-
-    private static Channels channels(
-            RegistryWhereabouts whereabouts,
-            NodeDirectory directory,
-            ChildHost host,
-            Transport transport,
-            ThreadPools threads,
-            ClusterTime time,
-            Settings settings) {
-        Channels channels = new Channels(
-                directory::self,
-                whereabouts,
-                (to, envelope, replyTo) -> {
-                    if (to.equals(directory.self())) {
-                        host.deliver(envelope, replyTo);
-                    } else {
-                        transport.deliver(to, envelope, replyTo);
-                    }
-                },
-                time,
-                threads.timer(),
-                new Channels.Capacity(
-                        settings.mailboxCapacity(), settings.maxInFlight(), new SharedSpace(settings.messageMemory())));
-        directory.onEmptied(channels::avoid);
-        return channels;
     }
 }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -274,5 +275,23 @@ public interface SupervisorOperations {
      */
     default boolean applyDeclaration(String name) {
         return false;
+    }
+
+    /**
+     * Counts the streams of this node, without asking other nodes.
+     *
+     * @return the current numbers
+     */
+    default OpenStreams localStreams() {
+        return OpenStreams.NONE;
+    }
+
+    /**
+     * Counts the streams of each node. Nodes that do not answer in time or know no streams are left out.
+     *
+     * @return the current numbers by the ids of the nodes
+     */
+    default Map<String, OpenStreams> streams() {
+        return Map.of();
     }
 }

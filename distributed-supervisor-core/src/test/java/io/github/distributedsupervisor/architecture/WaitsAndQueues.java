@@ -41,6 +41,10 @@ final class WaitsAndQueues {
     /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
     static final DescribedPredicate<JavaClass> QUEUES = listed(
             "QUEUES",
+            "BackgroundWork", // one step for each stream and each publisher that a child consumes
+            "Consuming", // 32 elements
+            "ElementBuffer", // 16,384 elements or 4 MB for each stream, half of mailbox.max-memory for all
+            "ReadStream", // two frames, within the same half
             "Channel", // mailbox.capacity for each child; mailbox.max-in-flight and mailbox.max-memory for all
             "Channels", // one entry for each child with open messages
             "ChildProcess", // a few commands of the supervisor

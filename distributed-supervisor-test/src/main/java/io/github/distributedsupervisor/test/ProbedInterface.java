@@ -40,7 +40,7 @@ final class ProbedInterface implements InvocationHandler {
                 return null;
             }
             case ASYNC -> {
-                return plan.answerOf(() -> life.ask(Kind.INVOKE, message, plan.exceptions()));
+                return plan.answerOf(new ProbedCall(life, message, plan.exceptions()));
             }
             case COMPOSE -> {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);

@@ -34,6 +34,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -76,10 +77,11 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     private final ChildSpec spec;
     private final ChildFactory factory;
     private final HandTime time = new HandTime();
-    private final TestThread thread = new TestThread();
+    final TestThread thread = new TestThread();
     private final MessageCodec codec;
     private final CallRules calls;
     private final ChildHost host;
+    final Streams streams;
     private ChildRecord record;
     private @Nullable Child child;
     private @Nullable StopReason stopReason;
@@ -93,6 +95,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec);
+        this.streams = ProbedStreams.of(codec, thread, time);
         ProcessServices services = new ProcessServices(
                 thread,
                 time.timer(),
@@ -109,7 +112,8 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
                 "",
                 null,
                 () -> true,
-                calls);
+                calls,
+                streams.invoker());
         this.host = new Host(new ChildHost.Parts(
                 this,
                 (node, request) -> CompletableFuture.completedFuture(null),
@@ -225,24 +229,29 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     }
 
     CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message) {
-        return ask(kind, message, List.of());
+        return ask(kind, message, List.of(), Map.of());
     }
 
-    CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message, List<Class<?>> declared) {
+    CompletableFuture<@Nullable Object> ask(
+            Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        deliver(kind, message, reply -> {
+        deliver(kind, message, headers, reply -> {
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(codec.decode(answered.payload().bytes(codec)));
-            } else if (reply instanceof Reply.Failed failed) {
-                answer.completeExceptionally(calls.reader().read(name(), failed, declared));
             } else if (!(reply instanceof Reply.Accepted)) {
-                answer.completeExceptionally(
-                        reply instanceof Reply.Refused
-                                ? new ChildUnavailableException("child '" + name() + "' has ended")
-                                : Messenger.failureOf(name(), reply));
+                answer.completeExceptionally(failureOf(reply, declared));
             }
         });
         return answer;
+    }
+
+    Exception failureOf(Reply reply, List<Class<?>> declared) {
+        if (reply instanceof Reply.Failed failed) {
+            return calls.reader().read(name(), failed, declared);
+        }
+        return reply instanceof Reply.Refused
+                ? new ChildUnavailableException("child '" + name() + "' has ended")
+                : Messenger.failureOf(name(), reply);
     }
 
     @Nullable
@@ -256,7 +265,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
 
     @Nullable
     Object call(Envelope.Kind kind, Object message, List<Class<?>> declared) throws ExecutionException {
-        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared);
+        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared, Map.of());
         if (!answer.isDone()) {
             throw new IllegalStateException("child '" + name() + "', which is " + status()
                     + ", has not answered: use callAsync, then let time pass or complete what it waits for");
@@ -270,10 +279,10 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     }
 
     void tell(Envelope.Kind kind, Object message) {
-        deliver(kind, message, reply -> {});
+        deliver(kind, message, Map.of(), reply -> {});
     }
 
-    private void deliver(Envelope.Kind kind, Object message, Consumer<Reply> replyTo) {
+    private void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
         if (!record.live()) {
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
         }
@@ -282,9 +291,12 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
         }
         wakeIfStill(record);
         Payload payload = Payload.ofBytes(codec.encode(message));
-        host.deliver(
-                new Envelope(name(), kind, payload, NEVER.toMillis(), List.of(), "test", 0, sequence++, Map.of()),
-                replyTo);
+        streams.transmit(
+                ProbedStreams.NODE,
+                new Envelope(
+                        name(), kind, payload, NEVER.toMillis(), List.of(), ProbedStreams.NODE, 0, sequence++, headers),
+                replyTo,
+                host::deliver);
         thread.runAll();
     }
 

@@ -12,7 +12,7 @@ public final class UncallableException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    UncallableException(String message, @Nullable Throwable cause) {
+    public UncallableException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

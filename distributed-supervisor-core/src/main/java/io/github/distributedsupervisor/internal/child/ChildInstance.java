@@ -37,6 +37,7 @@ final class ChildInstance {
     private final InstanceMaker maker;
     private final ProcessServices services;
     private final MessageHandling messages;
+    private final BackgroundWork background;
     private final ChildProcess process;
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
@@ -61,6 +62,7 @@ final class ChildInstance {
         this.maker = maker;
         this.services = services;
         this.messages = new MessageHandling(name, this, services, maker);
+        this.background = new BackgroundWork(this, services);
     }
 
     void setOwner(ProcessOwner newOwner) {
@@ -361,6 +363,7 @@ final class ChildInstance {
     }
 
     void stop(StopReason reason, boolean callOnStop) {
+        background.stop(reason);
         quiesce();
         Child stopping = child;
         if (stopping != null && callOnStop) {
@@ -462,6 +465,20 @@ final class ChildInstance {
     MessageObserver.@Nullable Handling observe(Envelope envelope, Object message) {
         Observing observing = services.observing();
         return observing == null ? null : observing.handling(envelope, message, maker.type(), context.incarnation());
+    }
+
+    BackgroundWork background() {
+        return background;
+    }
+
+    @Nullable
+    DurableAnswers durableAnswers() {
+        return durable;
+    }
+
+    @Nullable
+    ChildFactory factory() {
+        return maker.factory();
     }
 
     MessageHandling messages() {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -295,6 +297,11 @@ public final class ChildProcess implements RunningChild {
         }
     }
 
+    <T> Consumption consume(Flow.Publisher<T> source, Consuming.Handlers<T> handlers) {
+        requireOwnThread("consume");
+        return Consuming.begin(instance, source, handlers);
+    }
+
     Map<String, Long> reminders() {
         return instance.reminders();
     }
@@ -365,7 +372,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public boolean hasTimers() {
-        return timers.anyActive();
+        return timers.anyActive() || instance.background().isActive();
     }
 
     /** Stops the child after the current message. If a failure is given, the stop counts as a crash. */
@@ -446,7 +453,13 @@ public final class ChildProcess implements RunningChild {
     }
 
     private boolean hasMoreToDo() {
-        boolean waiting = open && !over && !mustWait() && (mailbox.hasNext() || timers.anyDue());
+        boolean waiting = open
+                && !over
+                && (mustWait()
+                        ? answerHasWork()
+                        : mailbox.hasNext()
+                                || timers.anyDue()
+                                || instance.background().hasNext(false));
         if (!waiting && orders.isEmpty()) {
             return false; // without asking for the permit, which reads two clocks
         }
@@ -476,8 +489,11 @@ public final class ChildProcess implements RunningChild {
             stopIfAnswered();
             return endIfRequested();
         }
-        if (!open || over || mustWait()) {
+        if (!open || over) {
             return false;
+        }
+        if (mustWait()) {
+            return permitted && workForAnswer();
         }
         if (instance.endRequested()) {
             return endIfRequested();
@@ -491,6 +507,9 @@ public final class ChildProcess implements RunningChild {
             instance.saveIfDurable();
             return endIfRequested();
         }
+        if (instance.background().runNext(false)) {
+            return endIfRequested();
+        }
         Delivery delivery = mailbox.poll();
         if (delivery == null) {
             return false;
@@ -501,6 +520,24 @@ public final class ChildProcess implements RunningChild {
         }
         instance.handle(delivery);
         return endIfRequested();
+    }
+
+    private boolean answerHasWork() {
+        return instance.background().hasNext(true);
+    }
+
+    /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
+    private boolean workForAnswer() {
+        boolean ran = instance.background().runNext(true);
+        if (ran && instance.crashed()) {
+            instance.messages().giveUpAnswers();
+            stopIfAnswered();
+        }
+        return ran;
+    }
+
+    int stepNumber() {
+        return steps;
     }
 
     private void countStep() {
@@ -574,6 +611,7 @@ public final class ChildProcess implements RunningChild {
         over = true;
         open = false;
         timers.close();
+        instance.background().abandon();
     }
 
     void interrupt() {

@@ -102,7 +102,7 @@ final class DurableAnswers {
         save((where, failure) -> {});
     }
 
-    private void save(StateWrites.Waiter waiter) {
+    void save(StateWrites.Waiter waiter) {
         writes.save(instance.stateOf(child), waiter);
     }
 

@@ -62,11 +62,15 @@ public record Envelope(
          */
         INVOKE,
         /** A method call without an answer. */
-        INVOKE_CAST;
+        INVOKE_CAST,
+        /** A call of a method that returns a stream. The answer says that the stream is open. */
+        SUBSCRIBE,
+        /** Asks for elements, or cancels. The node handles it, so it never enters a mailbox. */
+        STREAM_SIGNAL;
 
         /** Whether the sender gets the answer of the child. */
         public boolean isAnswered() {
-            return this == CALL || this == INVOKE;
+            return this == CALL || this == INVOKE || this == SUBSCRIBE;
         }
     }
 }

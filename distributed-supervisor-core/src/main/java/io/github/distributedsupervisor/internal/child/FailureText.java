@@ -99,7 +99,7 @@ public final class FailureText {
                 : "";
     }
 
-    private static Throwable unwrapped(Throwable failure) {
+    public static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;

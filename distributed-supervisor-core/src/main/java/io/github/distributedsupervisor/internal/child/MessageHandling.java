@@ -103,8 +103,11 @@ final class MessageHandling {
             Child receiver = instance.child();
             switch (envelope.kind()) {
                 case CALL -> answer(delivery, () -> task != null ? task.run(receiver) : receiver.onCall(message));
-                case INVOKE ->
-                    answer(delivery, () -> ChildMethods.of(receiver.getClass()).invoke(receiver, message));
+                case INVOKE, SUBSCRIBE ->
+                    answer(
+                            delivery,
+                            () -> services.invoker().invoke(envelope, message, receiver, instance.background()));
+                case STREAM_SIGNAL -> delivery.reply(Reply.Refused.NOT_HERE);
                 case INVOKE_CAST -> {
                     delivery.reply(Reply.Accepted.INSTANCE);
                     ChildMethods.of(receiver.getClass()).invoke(receiver, message);

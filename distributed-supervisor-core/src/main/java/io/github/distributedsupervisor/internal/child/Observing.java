@@ -50,7 +50,7 @@ public final class Observing {
 
     private static Mode mode(Envelope.Kind kind) {
         return switch (kind) {
-            case CALL, INVOKE -> Mode.CALL;
+            case CALL, INVOKE, SUBSCRIBE, STREAM_SIGNAL -> Mode.CALL;
             case CAST, INVOKE_CAST -> Mode.CAST;
             case SEND -> Mode.SEND;
         };

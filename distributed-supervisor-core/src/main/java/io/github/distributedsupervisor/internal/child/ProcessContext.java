@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildContext.Timer;
 import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -14,6 +15,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 /** The {@link ChildContext} of a child process. */
 final class ProcessContext implements ChildContext {
@@ -100,6 +104,18 @@ final class ProcessContext implements ChildContext {
         Map<String, Instant> reminders = new TreeMap<>();
         process.reminders().forEach((name, due) -> reminders.put(name, Instant.ofEpochMilli(due)));
         return Collections.unmodifiableMap(reminders);
+    }
+
+    @Override
+    public <T> Consumption consume(
+            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
+        return process.consume(source, new Consuming.Handlers<>(onNext, onError, onComplete));
+    }
+
+    @Override
+    public <T> Consumption consume(
+            CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
+        return consume(Consuming.publisherOf(source), onResult, onError, () -> {});
     }
 
     @Override

@@ -126,7 +126,7 @@ public interface RunningChild {
     /** Applies those parts of a changed spec that need no new instance. Any thread. */
     default void follow(Set<String> answers, Shutdown newShutdown) {}
 
-    /** Whether a timer is set. */
+    /** Whether a timer is set, a stream is open or a publisher is being consumed. */
     boolean hasTimers();
 
     /**

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -41,6 +42,7 @@ public final class Messenger {
 
     private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
 
+    public final Streams streams;
     private final Channels channels;
     private final MessageCodec codec;
     private final Time time;
@@ -62,6 +64,7 @@ public final class Messenger {
      */
     public Messenger(
             Channels channels,
+            Streams streams,
             MessageCodec codec,
             SizeLimits limits,
             Time time,
@@ -76,6 +79,7 @@ public final class Messenger {
         this.calls = calls;
         this.observing = observing;
         this.channels = channels;
+        this.streams = streams;
         this.codec = codec;
         this.limits = limits;
         this.time = time;
@@ -136,7 +140,7 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(call, waiting, answer, (reply, step) -> completion.complete(step));
+        send(call, waiting, answer, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -166,10 +170,11 @@ public final class Messenger {
     /** Sends a call without waiting for the answer. */
     public CompletableFuture<@Nullable Object> callAsync(
             String name, Envelope.Kind kind, Payload message, Duration timeout) {
-        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()));
+        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()), null);
     }
 
-    CompletableFuture<@Nullable Object> callAsync(Call call) {
+    /** @param end the call is observed until this completes; null for its answer */
+    CompletableFuture<@Nullable Object> callAsync(Call call, @Nullable CompletableFuture<?> end) {
         if (answerBytes.get() > channels.capacity().space().limit()) {
             throw new MailboxFullException("nothing was sent to child '" + call.name()
                     + "': the answers to earlier asynchronous calls wait for"
@@ -177,7 +182,7 @@ public final class Messenger {
                     + " their own executor, for example with thenApplyAsync");
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(call, List.of(), answer, this::callBack);
+        send(call, List.of(), answer, end == null ? answer : end, this::callBack);
         return answer;
     }
 
@@ -196,6 +201,7 @@ public final class Messenger {
             Call call,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
+            CompletableFuture<?> observed,
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
         Payload sent = prepared(name, call.message());
@@ -204,7 +210,7 @@ public final class Messenger {
         // the observer gets every exception of a child as text, whatever the caller gets
         AtomicReference<@Nullable RuntimeException> asText = new AtomicReference<>();
         if (sending != null) {
-            answer.whenCompleteAsync(
+            observed.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
         List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
@@ -223,7 +229,7 @@ public final class Messenger {
         send(name, pending, sending);
     }
 
-    private static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
+    static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
         if (first.isEmpty() || overriding.isEmpty()) {
             return first.isEmpty() ? overriding : first;
         }
@@ -273,14 +279,18 @@ public final class Messenger {
                 answer.completeExceptionally(causes.explain(failure, call.name(), senders));
             } else if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
-            } else if (reply instanceof Reply.Failed failed) {
-                answer.completeExceptionally(calls.reader().read(call.name(), failed, call.declared()));
             } else {
-                answer.completeExceptionally(failureOf(call.name(), reply));
+                answer.completeExceptionally(failureOf(call.name(), reply, call.declared()));
             }
         } catch (Throwable e) {
             answer.completeExceptionally(e);
         }
+    }
+
+    Exception failureOf(String name, @Nullable Reply reply, List<Class<?>> declared) {
+        return reply instanceof Reply.Failed failed
+                ? calls.reader().read(name, failed, declared)
+                : failureOf(name, reply);
     }
 
     /** The exception for a reply that is not an answer. */

@@ -3,11 +3,15 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Payload;
+import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.streams.MethodCall;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the method calls of a proxy as messages to a child. */
@@ -44,15 +48,7 @@ public final class TypedChild implements InvocationHandler {
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
         if (plan.way() == TypedMethods.Way.ASYNC) {
-            // a Mono may be subscribed on a thread that lacks the context of this one
-            Map<String, String> context = plan.later() == null ? Map.of() : messenger.contextFor(name);
-            return plan.answerOf(() -> messenger.callAsync(new Messenger.Call(
-                    name,
-                    Envelope.Kind.INVOKE,
-                    messenger.payloadOfCall(plan.message(arguments)),
-                    timeout,
-                    plan.exceptions(),
-                    context)));
+            return plan.answerOf(new LaterCall(plan, arguments));
         }
         Payload call = messenger.payloadOfCall(plan.message(arguments));
         if (plan.way() == TypedMethods.Way.CAST) {
@@ -61,6 +57,50 @@ public final class TypedChild implements InvocationHandler {
         }
         return messenger.call(
                 new Messenger.Call(name, Envelope.Kind.INVOKE, call, timeout, plan.exceptions(), Map.of()));
+    }
+
+    private final class LaterCall implements MethodCall {
+
+        private final TypedMethods.Plan plan;
+        private final @Nullable Object @Nullable [] arguments;
+        private final Map<String, String> context;
+
+        LaterCall(TypedMethods.Plan plan, @Nullable Object @Nullable [] arguments) {
+            this.plan = plan;
+            this.arguments = arguments;
+            // a Mono or a stream may be subscribed on a thread that lacks the context of this one
+            this.context = plan.later() == null && plan.stream() == null ? Map.of() : messenger.contextFor(child());
+        }
+
+        @Override
+        public Flow.Publisher<Object> publisher() {
+            return messenger.streams.publisher(this);
+        }
+
+        @Override
+        public CompletableFuture<@Nullable Object> sendCancellable() {
+            return messenger.streams.cancellable(this);
+        }
+
+        @Override
+        public String child() {
+            return ref.name();
+        }
+
+        @Override
+        public CompletableFuture<@Nullable Object> send(
+                Envelope.Kind kind, Map<String, String> headers, @Nullable CompletableFuture<?> end) {
+            Payload message = messenger.payloadOfCall(plan.message(arguments));
+            return messenger.callAsync(
+                    new Messenger.Call(
+                            child(), kind, message, timeout, plan.exceptions(), Messenger.merged(context, headers)),
+                    end);
+        }
+
+        @Override
+        public Exception failureOf(Reply reply) {
+            return messenger.failureOf(child(), reply, plan.exceptions());
+        }
     }
 
     private Object ofObject(Method method, @Nullable Object @Nullable [] arguments) {

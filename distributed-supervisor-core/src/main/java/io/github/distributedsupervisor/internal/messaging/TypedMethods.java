@@ -1,11 +1,16 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.ReturnTypes;
+import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.streams.MethodCall;
+import io.github.distributedsupervisor.internal.streams.StreamTypes;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;
 import io.github.distributedsupervisor.spi.LaterAnswer;
+import io.github.distributedsupervisor.spi.StreamType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -32,7 +37,7 @@ public final class TypedMethods {
         }
     };
 
-    /** Types of answers that arrive in parts, which are not supported. Listed by name, because Reactor is optional. */
+    /** Types of answers in parts that need a {@link StreamType}. Listed by name, because Reactor is optional. */
     private static final Set<String> MANY = Set.of("reactor.core.publisher.Flux", "java.util.stream.Stream");
 
     private final Map<Method, Plan> plans = new HashMap<>();
@@ -58,7 +63,7 @@ public final class TypedMethods {
         return Objects.requireNonNull(plans.get(method), method::toString);
     }
 
-    /** Whether the caller waits for the answer, gets a future, or gets no answer. */
+    /** Whether the caller waits for the answer, gets a future or a stream, or gets no answer. */
     public enum Way {
         CALL,
         ASYNC,
@@ -72,6 +77,7 @@ public final class TypedMethods {
      *
      * @param exceptions those that the caller expects
      * @param later creates the return value of an asynchronous method; null when that is a future
+     * @param stream creates the return value of a method that returns a stream; null for other methods
      * @param obstacle why the method cannot be called; empty when it can
      */
     public record Plan(
@@ -79,6 +85,8 @@ public final class TypedMethods {
             Way way,
             List<Class<?>> exceptions,
             @Nullable LaterAnswer later,
+            @Nullable StreamType stream,
+            boolean cancellable,
             String obstacle) {
 
         static Plan of(Method method, Class<?> result) {
@@ -87,26 +95,43 @@ public final class TypedMethods {
                 throw new IllegalArgumentException(
                         "@Cast is for void methods only, but " + method + " returns a value");
             }
-            String obstacle = obstacleOf(method, result);
+            LaterAnswer later = LaterAnswers.forType(result);
+            StreamType stream = later == null ? StreamTypes.forType(result) : null;
+            String obstacle = stream == null ? obstacleOf(method, result) : "";
             boolean ofJdk = method.getDeclaringClass().getName().startsWith("java.");
-            if (MANY.contains(method.getReturnType().getName()) && !ofJdk) {
+            if (MANY.contains(method.getReturnType().getName()) && !ofJdk && stream == null) {
                 throw new IllegalArgumentException(obstacle); // early, because the application can change this method
             }
             boolean future =
                     result == CompletableFuture.class || result == CompletionStage.class || result == Future.class;
-            LaterAnswer later = LaterAnswers.forType(result);
-            Way way = composes(method) ? Way.COMPOSE : cast ? Way.CAST : future || later != null ? Way.ASYNC : Way.CALL;
+
+            Way way = composes(method)
+                    ? Way.COMPOSE
+                    : cast ? Way.CAST : future || later != null || stream != null ? Way.ASYNC : Way.CALL;
+            boolean cancellable = method.isAnnotationPresent(Cancellable.class);
+            if (cancellable && way != Way.ASYNC) {
+                throw new IllegalArgumentException(
+                        "@Cancellable is for methods that return a future or a Mono, but " + method + " does not");
+            }
             List<Class<?>> exceptions = new ArrayList<>(List.of(method.getExceptionTypes()));
             if (way == Way.ASYNC) {
                 exceptions.add(Exception.class); // a future can fail with any checked exception
             }
-            return new Plan(ChildMethods.signatureOf(method), way, List.copyOf(exceptions), later, obstacle);
+            return new Plan(
+                    ChildMethods.signatureOf(method),
+                    way,
+                    List.copyOf(exceptions),
+                    later,
+                    stream,
+                    cancellable,
+                    obstacle);
         }
 
         private static String obstacleOf(Method method, Class<?> result) {
             if (MANY.contains(result.getName())) {
                 return method + " cannot be called: a child answers a call once. Return a List,"
-                        + " or a CompletableFuture or Mono of a List";
+                        + " or a CompletableFuture or Mono of a List. For a stream, return a Flow.Publisher,"
+                        + " or a Flux with the Spring Boot starter";
             }
             boolean suspends = Arrays.stream(method.getParameterTypes())
                     .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
@@ -123,8 +148,13 @@ public final class TypedMethods {
         }
 
         /** Creates the return value of an asynchronous method. */
-        public Object answerOf(Supplier<CompletableFuture<@Nullable Object>> call) {
-            return later == null ? call.get() : later.of(call);
+        public Object answerOf(MethodCall call) {
+            if (stream != null) {
+                return stream.of(call.publisher());
+            }
+            Supplier<CompletableFuture<@Nullable Object>> sending =
+                    () -> cancellable ? call.sendCancellable() : call.send(Envelope.Kind.INVOKE, Map.of(), null);
+            return later == null ? sending.get() : later.of(sending);
         }
 
         public @Nullable Object[] message(@Nullable Object @Nullable [] arguments) {

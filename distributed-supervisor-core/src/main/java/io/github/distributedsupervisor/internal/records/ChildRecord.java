@@ -160,7 +160,10 @@ public record ChildRecord(
     public long dueAt() {
         return spec.paused() || spec.notes().suspended()
                 ? Long.MAX_VALUE
-                : spec.runs().stream().mapToLong(StoredSpec.PlannedRun::next).min().orElse(Long.MAX_VALUE);
+                : spec.runs().stream()
+                        .mapToLong(StoredSpec.PlannedRun::next)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
     }
 
     public boolean hostedBy(String member) {

@@ -42,6 +42,8 @@ final class DeliverOperation extends SupervisorOperation {
                         "its node cannot read the message (" + unreadable + "); run the same version on all nodes"));
             } else if (receiver == null) {
                 replyTo.accept(Reply.Refused.NOT_HERE);
+            } else if (envelope.kind() == Envelope.Kind.STREAM_SIGNAL) {
+                receiver.deliver(envelope, replyTo); // each element of a frame is encoded and checked already
             } else {
                 String name = envelope.name();
                 receiver.deliver(envelope, reply -> replyTo.accept(service.encoded(supervisor, name, reply)));

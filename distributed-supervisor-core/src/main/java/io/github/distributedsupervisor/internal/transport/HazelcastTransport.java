@@ -23,6 +23,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -59,6 +60,7 @@ public final class HazelcastTransport implements Transport {
     private final Set<UUID> foreign = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Outbox> outboxes = new ConcurrentHashMap<>();
     private volatile @Nullable Batching batching;
+    private volatile @Nullable Streams streams;
 
     private record Batching(Predicate<String> readsBatches, Timer timer) {}
 
@@ -79,9 +81,27 @@ public final class HazelcastTransport implements Transport {
         batching = new Batching(readsBatches, timer);
     }
 
+    /** Lets the streams see each message before the receiver does. Call this before {@link #attach}. */
+    public void receivesThrough(Streams newStreams) {
+        streams = newStreams;
+    }
+
     @Override
     public void attach(Receiver receiver) {
-        service.attach(supervisor, receiver, codec, limits);
+        Streams first = streams;
+        service.attach(supervisor, first == null ? receiver : new ThroughStreams(first, receiver), codec, limits);
+    }
+
+    private record ThroughStreams(Streams streams, Receiver next) implements Receiver {
+        @Override
+        public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
+            streams.receive(envelope, replyTo, next::deliver);
+        }
+
+        @Override
+        public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+            next.control(request, replyTo);
+        }
     }
 
     @Override

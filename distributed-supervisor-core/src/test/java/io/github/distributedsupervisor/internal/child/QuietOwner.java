@@ -76,7 +76,8 @@ public class QuietOwner implements ProcessOwner {
                 "",
                 null,
                 permit,
-                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()));
+                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()),
+                Invoker.PLAIN);
     }
 
     /** Gives a process an existing child. */

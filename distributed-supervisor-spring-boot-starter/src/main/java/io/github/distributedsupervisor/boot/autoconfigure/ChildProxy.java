@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.boot.internal.ReactorFailures;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Collections;
@@ -26,7 +27,6 @@ import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.util.ClassUtils;
-import reactor.core.publisher.Mono;
 
 /**
  * Fits the proxy that Spring has put around one child to the rules of a child. As the outermost interceptor, it notes
@@ -126,10 +126,10 @@ final class ChildProxy implements MethodInterceptor {
         }
     }
 
-    /** An interceptor can refuse a call later, by the future or {@code Mono} that it has returned. */
+    /** An interceptor can refuse a call later, by the future, {@code Mono} or stream that it has returned. */
     private Object watched(Object result, Method method, Call call) {
-        if (returnsMono(method)) {
-            return ((Mono<?>) result).doOnError(failure -> note(failure, call));
+        if (ReactorFailures.canWatch(method)) {
+            return ReactorFailures.watched(result, failure -> note(failure, call));
         }
         if (!call.entered
                 && result instanceof CompletionStage<?> stage
@@ -152,10 +152,6 @@ final class ChildProxy implements MethodInterceptor {
         }
     }
 
-    private static boolean returnsMono(Method method) {
-        return method.getReturnType().getName().equals("reactor.core.publisher.Mono"); // Reactor is optional
-    }
-
     /** The innermost interceptor. */
     private @Nullable Object enter(MethodInvocation invocation) throws Throwable {
         Call call = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL) instanceof Call own ? own : latest;
@@ -163,8 +159,8 @@ final class ChildProxy implements MethodInterceptor {
         call.returned = false; // a retry enters again
         Object result = invocation.proceed();
         call.returned = true;
-        return result != null && returnsMono(invocation.getMethod())
-                ? ((Mono<?>) result).doOnError(failure -> call.returned = false)
+        return result != null && ReactorFailures.canWatch(invocation.getMethod())
+                ? ReactorFailures.watched(result, failure -> call.returned = false)
                 : result;
     }
 }

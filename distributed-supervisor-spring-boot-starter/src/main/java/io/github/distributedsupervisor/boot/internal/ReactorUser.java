@@ -2,11 +2,16 @@ package io.github.distributedsupervisor.boot.internal;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import reactor.adapter.JdkFlowAdapter;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 /**
  * Connects the {@link SecurityPropagator} with the Reactor context, in which reactive applications keep the user. Can
@@ -30,28 +35,51 @@ public final class ReactorUser {
 
     /** Subscribes to the {@code Mono} of a child in the name of the caller. */
     public static CompletableFuture<?> subscribe(Object mono) {
-        return (enabled ? WithSecurity.asCaller((Mono<?>) mono) : (Mono<?>) mono).toFuture();
+        return (enabled ? ((Mono<?>) mono).contextWrite(WithSecurity.ofCaller()) : (Mono<?>) mono).toFuture();
+    }
+
+    /** A {@code Flux} that opens a stream in the name of each subscriber. */
+    static Flux<Object> subscribing(Flow.Publisher<Object> stream) {
+        return enabled ? WithSecurity.subscribing(stream) : JdkFlowAdapter.flowPublisherToFlux(stream);
+    }
+
+    /** The {@code Flux} of a child, with the caller in its context. */
+    static Flux<?> asCaller(Flux<?> source) {
+        return enabled ? source.contextWrite(WithSecurity.ofCaller()) : source;
     }
 
     private static final class WithSecurity {
 
         static Mono<?> calling(Supplier<CompletableFuture<@Nullable Object>> call) {
-            return ReactiveSecurityContextHolder.getContext()
-                    .map(context -> Optional.ofNullable(context.getAuthentication()))
-                    .defaultIfEmpty(Optional.empty())
-                    .flatMap(user -> Mono.fromFuture(() -> {
-                        user.ifPresent(SecurityPropagator.OF_SUBSCRIBER::set);
-                        try {
-                            return call.get();
-                        } finally {
-                            SecurityPropagator.OF_SUBSCRIBER.remove();
-                        }
-                    }));
+            return subscriber().flatMap(user -> Mono.fromFuture(() -> as(user, call)));
         }
 
-        static Mono<?> asCaller(Mono<?> answer) {
+        static Flux<Object> subscribing(Flow.Publisher<Object> stream) {
+            return subscriber()
+                    .flatMapMany(user -> JdkFlowAdapter.flowPublisherToFlux(subscriber -> as(user, () -> {
+                        stream.subscribe(subscriber);
+                        return true;
+                    })));
+        }
+
+        private static Mono<Optional<Authentication>> subscriber() {
+            return ReactiveSecurityContextHolder.getContext()
+                    .map(context -> Optional.ofNullable(context.getAuthentication()))
+                    .defaultIfEmpty(Optional.empty());
+        }
+
+        private static <T> T as(Optional<Authentication> user, Supplier<T> sending) {
+            user.ifPresent(SecurityPropagator.OF_SUBSCRIBER::set);
+            try {
+                return sending.get();
+            } finally {
+                SecurityPropagator.OF_SUBSCRIBER.remove();
+            }
+        }
+
+        static ContextView ofCaller() {
             Authentication user = SecurityPropagator.OF_MESSAGE.get();
-            return user == null ? answer : answer.contextWrite(ReactiveSecurityContextHolder.withAuthentication(user));
+            return user == null ? Context.empty() : ReactiveSecurityContextHolder.withAuthentication(user);
         }
     }
 }

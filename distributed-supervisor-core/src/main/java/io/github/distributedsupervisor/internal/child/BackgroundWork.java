@@ -1,0 +1,287 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.state.StateWrites;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What one instance does between its messages: it serves streams and consumes publishers. The steps of this work take
+ * turns with the messages, so that neither starves. Any thread, except where noted.
+ */
+public final class BackgroundWork {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundWork.class);
+    private static final Unsaved NOBODY = () -> (where, failure) -> {};
+
+    private final ChildInstance instance;
+    private final ProcessServices services;
+    /** Created on first use, because most children have no such work. Its content is guarded by this object. */
+    private volatile @Nullable Open open;
+
+    private @Nullable StopReason stopped;
+    private boolean messageIsNext;
+
+    /** Something that keeps the instance awake, and ends with it. */
+    public interface Activity {
+
+        /** Tells the subscriber. Runs no code of the application. */
+        void instanceStopped(StopReason reason);
+
+        /** Cancels the source, on a thread for children. */
+        void cancelSource();
+    }
+
+    /** Something that waits until the state of a durable child is saved. */
+    public interface Unsaved {
+
+        /** Called just before the state is captured. The result hears whether it was saved. */
+        StateWrites.Waiter saving();
+    }
+
+    /** @param origin the step of the child that has begun this work */
+    private record Step(int origin, Runnable action) {}
+
+    private static final class Open {
+        final Set<Activity> activities = new HashSet<>();
+        final Queue<Runnable> steps = new ArrayDeque<>();
+        /** Steps that the open answer of a child may depend on, because the same message has begun them. */
+        final Queue<Step> ofAnswer = new ArrayDeque<>();
+
+        Set<Unsaved> unsaved = new HashSet<>();
+    }
+
+    BackgroundWork(ChildInstance instance, ProcessServices services) {
+        this.instance = instance;
+        this.services = services;
+    }
+
+    private synchronized Open open() {
+        Open known = open;
+        if (known == null) {
+            known = new Open();
+            open = known;
+        }
+        return known;
+    }
+
+    /** Adds an activity. If the instance has stopped, the activity is told at once. */
+    public void add(Activity activity) {
+        StopReason reason;
+        synchronized (this) {
+            reason = stopped;
+            if (reason == null) {
+                open().activities.add(activity);
+                return;
+            }
+        }
+        activity.instanceStopped(reason);
+    }
+
+    public synchronized void remove(Activity activity) {
+        open().activities.remove(activity);
+    }
+
+    /** Cancels the source of an activity on the child's thread, ahead of messages and also while an answer is open. */
+    public void cancel(Activity activity) {
+        instance.process().order(() -> {
+            remove(activity);
+            cancelSource(activity);
+            stateMayHaveChanged();
+        });
+    }
+
+    /** Has the state of a durable child saved, although nobody waits for that. */
+    public void stateMayHaveChanged() {
+        if (isDurable()) {
+            whenSaved(NOBODY);
+        }
+    }
+
+    private void cancelSource(Activity activity) {
+        try {
+            activity.cancelSource();
+        } catch (Throwable e) {
+            instance.reportIfFatal(e);
+            LOG.warn("child '{}' failed to cancel a source", instance.process().name(), LogText.of(e));
+        }
+    }
+
+    /** Runs a step on the child's thread, unless the instance stops first. An exception is a crash. */
+    public void submit(Runnable step) {
+        submit(0, step);
+    }
+
+    void submit(int origin, Runnable step) {
+        synchronized (this) {
+            if (stopped != null) {
+                return;
+            }
+            if (origin == instance.process().stepNumber()) {
+                open().ofAnswer.add(new Step(origin, step));
+            } else {
+                open().steps.add(step);
+            }
+        }
+        instance.process().wake();
+    }
+
+    /** @param answerIsOpen whether messages and timers wait for the answer to an earlier message */
+    boolean hasNext(boolean answerIsOpen) {
+        Open known = open;
+        if (known == null) {
+            return false;
+        }
+        synchronized (this) {
+            while (!known.ofAnswer.isEmpty()
+                    && known.ofAnswer.element().origin() != instance.process().stepNumber()) {
+                known.steps.add(known.ofAnswer.remove().action());
+            }
+            return !known.ofAnswer.isEmpty() || (!answerIsOpen && !known.steps.isEmpty());
+        }
+    }
+
+    /** Runs the next step, unless there is none or it is the turn of a message. On the child's thread. */
+    boolean runNext(boolean answerIsOpen) {
+        if (!hasNext(answerIsOpen)) {
+            return false;
+        }
+        if (messageIsNext && !answerIsOpen && messageWaits()) {
+            messageIsNext = false;
+            return false;
+        }
+        messageIsNext = true;
+        Runnable next;
+        synchronized (this) {
+            Step first = open().ofAnswer.poll();
+            next = first != null ? first.action() : open().steps.poll();
+        }
+        if (next != null) {
+            instance.guard(next);
+        }
+        return true;
+    }
+
+    synchronized boolean isActive() {
+        return open != null && !open().activities.isEmpty();
+    }
+
+    /** Has the state of a durable child saved after its current message. All who ask until then share one capture. */
+    public void whenSaved(Unsaved waiting) {
+        boolean late;
+        boolean first;
+        synchronized (this) {
+            late = stopped != null;
+            first = open().unsaved.isEmpty();
+            open().unsaved.add(waiting);
+        }
+        if (late) {
+            save(false);
+        } else if (first) {
+            submit(() -> save(true));
+        }
+    }
+
+    private void save(boolean possible) {
+        Set<Unsaved> waiting;
+        synchronized (this) {
+            waiting = open().unsaved;
+            open().unsaved = new HashSet<>();
+        }
+        if (waiting.isEmpty()) {
+            return;
+        }
+        List<StateWrites.Waiter> waiters = waiting.stream().map(Unsaved::saving).toList();
+        StateWrites.Waiter all = (where, failure) -> waiters.forEach(each -> each.accept(where, failure));
+        if (!possible) {
+            all.accept(null, new IllegalStateException("the child has stopped"));
+            return;
+        }
+        try {
+            Objects.requireNonNull(instance.durableAnswers()).save(all);
+        } catch (Throwable e) {
+            instance.requestEnd(e);
+            all.accept(null, e);
+        }
+    }
+
+    /** Ends all work, on the child's thread. This precedes {@code onStop}, which could make a stream look complete. */
+    void stop(StopReason reason) {
+        boolean stateCounts = !instance.crashed()
+                && !instance.isDisposed()
+                && reason != StopReason.FENCED
+                && reason != StopReason.SUPERSEDED;
+        end(reason, stateCounts).forEach(this::cancelSource);
+    }
+
+    /** Ends the work of an instance that has failed to start, or whose thread does not return. */
+    void abandon() {
+        for (Activity activity : end(StopReason.CRASHED, false)) {
+            try {
+                services.executor().execute(() -> cancelSource(activity));
+            } catch (RejectedExecutionException e) {
+                cancelSource(activity); // the supervisor is closed
+            }
+        }
+    }
+
+    private List<Activity> end(StopReason reason, boolean stateCounts) {
+        List<Activity> ended;
+        synchronized (this) {
+            if (open == null || stopped != null) {
+                stopped = stopped == null ? reason : stopped;
+                return List.of();
+            }
+            stopped = reason;
+            ended = List.copyOf(open().activities);
+            open().activities.clear();
+            open().steps.clear();
+            open().ofAnswer.clear();
+        }
+        ended.forEach(activity -> activity.instanceStopped(reason));
+        save(stateCounts);
+        return ended;
+    }
+
+    public boolean isOwnThread() {
+        return instance.process().isOwnThread();
+    }
+
+    public boolean messageWaits() {
+        return instance.process().mailbox().hasNext();
+    }
+
+    public boolean isDurable() {
+        return instance.isDurable();
+    }
+
+    public ProcessServices services() {
+        return services;
+    }
+
+    /** The class that has the annotations of a child, which may be behind a proxy. */
+    public Class<?> classOf(Child child) {
+        ChildFactory factory = instance.factory();
+        return factory == null ? child.getClass() : factory.classOf(child);
+    }
+
+    /** The reply for the failure of a source. It ends a stream, and never the child. */
+    public Reply failure(Child child, Throwable failure) {
+        instance.reportIfFatal(failure);
+        ChildFactory factory = instance.factory();
+        boolean refused = failure instanceof RuntimeException && factory != null && factory.isRefusal(child, failure);
+        return FailureText.reply(
+                failure, false, refused, services.calls().writer().write(failure));
+    }
+}

@@ -1,0 +1,249 @@
+package io.github.distributedsupervisor.internal.streams;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.StreamEndedException;
+import io.github.distributedsupervisor.internal.child.BackgroundWork;
+import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the publisher that a child has returned into the buffer of its stream. It requests one element at a time,
+ * because the size of the next one is not known. Requests begin on the child's thread, so a publisher that computes its
+ * elements there can use the state.
+ */
+final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
+
+    /** An element that takes longer is sent at once, and lets other work in. */
+    private static final long SLOW_NANOS = 1_000_000;
+    /** The first read ends only after so many slow elements in a row, so that a pause of the JVM does not end it. */
+    private static final int SLOW_AT_FIRST = 4;
+
+    private final ServedStream stream;
+    private final Origin origin;
+    private final Child child;
+    private final String name;
+    private final Map<String, String> context;
+    private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
+    private final AtomicReference<Demand> demand = new AtomicReference<>(Demand.NONE);
+    private final AtomicBoolean submitted = new AtomicBoolean();
+    private final AtomicInteger quietTicks = new AtomicInteger();
+    /** The child's thread, while it reads this source. */
+    private volatile @Nullable Thread reading;
+    /** Whether an element has come by itself instead of during a request. */
+    private volatile boolean asynchronous;
+
+    /** The streams of one method of one instance, which may share a publisher. */
+    record Origin(BackgroundWork work, String signature) {}
+
+    private enum Demand {
+        NONE,
+        REQUESTED,
+        ENDED
+    }
+
+    Source(ServedStream stream, Origin origin, Child child, Envelope envelope) {
+        this.stream = stream;
+        this.origin = origin;
+        this.child = child;
+        this.name = envelope.name();
+        this.context = envelope.headers();
+    }
+
+    BackgroundWork work() {
+        return origin.work();
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    /** Subscribes, and fills the buffer before the next message. So a short history and what follows it leave no gap. */
+    void subscribeTo(Flow.Publisher<?> publisher) {
+        work().add(this);
+        read(() -> {
+            publisher.subscribe(this);
+            fill(SLOW_AT_FIRST, () -> false);
+        });
+    }
+
+    private void readMore() {
+        submitted.set(false);
+        read(() -> {
+            Runnable leaveContext = work().services().calls().contexts().restore(context);
+            try {
+                fill(1, work()::messageWaits);
+            } finally {
+                leaveContext.run();
+            }
+        });
+        work().stateMayHaveChanged();
+    }
+
+    private void read(Runnable requests) {
+        reading = Thread.currentThread();
+        try {
+            requests.run();
+        } catch (RuntimeException e) {
+            fail(e);
+        } finally {
+            reading = null;
+        }
+        stream.flush();
+    }
+
+    private void fill(int mostSlow, BooleanSupplier yields) {
+        Time time = work().services().time();
+        long before = time.nanos();
+        int slow = 0;
+        for (int i = 0; i < ElementBuffer.AHEAD && stream.hasRoom() && request(); i++) {
+            long now = time.nanos();
+            slow = now - before >= SLOW_NANOS ? slow + 1 : 0;
+            before = now;
+            if (slow >= mostSlow || yields.getAsBoolean()) {
+                return;
+            }
+        }
+    }
+
+    private boolean request() {
+        Flow.Subscription known = subscription.get();
+        if (known == null || !demand.compareAndSet(Demand.NONE, Demand.REQUESTED)) {
+            return false;
+        }
+        known.request(1);
+        return true;
+    }
+
+    /** Has the publisher cancelled if the stream has ended, or read if there is room. Runs no code of the application. */
+    void followBuffer() {
+        if (stream.hasEnded()) {
+            if (demand.getAndSet(Demand.ENDED) != Demand.ENDED) {
+                work().cancel(this);
+            }
+        } else if (demand.get() == Demand.NONE
+                && subscription.get() != null
+                && stream.hasRoom()
+                && submitted.compareAndSet(false, true)) {
+            work().submit(this::readMore);
+        }
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription given) {
+        if (!subscription.compareAndSet(null, given)) {
+            given.cancel();
+        } else if (demand.get() == Demand.ENDED) {
+            cancelSource();
+        } else {
+            request();
+        }
+    }
+
+    @Override
+    public void onNext(Object element) {
+        if (demand.get() == Demand.ENDED) {
+            return;
+        }
+        encode(element);
+        quietTicks.lazySet(0);
+        demand.compareAndSet(Demand.REQUESTED, Demand.NONE);
+        if (Thread.currentThread().equals(reading)) {
+            return;
+        }
+        asynchronous = true;
+        // what the child pushes cannot wait for one subscriber: the publisher would drop it, or hold up the others
+        boolean continues = stream.hasRoom() || (work().isOwnThread() && !stream.hasEnded());
+        if (continues) {
+            request();
+        }
+        stream.flush();
+    }
+
+    private void encode(Object element) {
+        ProcessServices services = work().services();
+        try {
+            byte[] bytes = services.codec().encode(Objects.requireNonNull(element, "it is null"));
+            services.limits().checkMessage("an element", name, bytes);
+            stream.accept(buffer -> buffer.add(bytes));
+        } catch (MessageTooLargeException e) {
+            end(Reply.TooLarge.of(e));
+        } catch (RuntimeException e) {
+            end(new Reply.Invalid("invalid element of a stream: " + FailureText.messageOf(e)));
+        }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        publisherEnded();
+        fail(failure);
+    }
+
+    private void fail(Throwable failure) {
+        if (failure instanceof StreamEndedException ended) {
+            // the child passes on the stream of another one, so CLOSED is not about the node of this subscriber
+            end(
+                    ended.reason() == StreamEndedException.Reason.CLOSED
+                            ? Frames.stopped(StopReason.NODE_STOPPING)
+                            : Frames.interruption(ended.reason(), FailureText.messageOf(ended)));
+        } else {
+            end(work().failure(child, failure));
+        }
+    }
+
+    @Override
+    public void onComplete() {
+        publisherEnded();
+        end(Frames.COMPLETE);
+    }
+
+    private void publisherEnded() {
+        demand.set(Demand.ENDED);
+        subscription.set(null);
+        work().remove(this);
+    }
+
+    private void end(Reply last) {
+        stream.accept(buffer -> buffer.end(last));
+        stream.flush();
+    }
+
+    /** Counts a tick, and returns for how many the publisher has sent nothing. Always 0 if it cannot be a shared one. */
+    int tick() {
+        return asynchronous || isWaitedFor() ? quietTicks.incrementAndGet() : 0;
+    }
+
+    boolean isWaitedFor() {
+        return demand.get() == Demand.REQUESTED;
+    }
+
+    @Override
+    public void instanceStopped(StopReason reason) {
+        demand.set(Demand.ENDED);
+        if (reason == StopReason.FENCED || reason == StopReason.SUPERSEDED) {
+            stream.abort(Frames.stopped(reason));
+        } else {
+            stream.interrupt(Frames.stopped(reason));
+        }
+    }
+
+    @Override
+    public void cancelSource() {
+        Flow.Subscription known = subscription.getAndSet(null);
+        if (known != null) {
+            known.cancel();
+        }
+    }
+}

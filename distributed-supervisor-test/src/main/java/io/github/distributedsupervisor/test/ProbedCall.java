@@ -1,0 +1,88 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.streams.MethodCall;
+import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import org.jspecify.annotations.Nullable;
+
+/** A call of a child that is tested alone. The child reacts to a request or a cancellation before that returns. */
+record ProbedCall(ProbedLife life, Object message, List<Class<?>> declared) implements MethodCall {
+
+    @Override
+    public String child() {
+        return life.name();
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Object> send(
+            Envelope.Kind kind, Map<String, String> headers, @Nullable CompletableFuture<?> end) {
+        return life.ask(kind, message, declared, headers);
+    }
+
+    @Override
+    public Exception failureOf(Reply reply) {
+        return life.failureOf(reply, declared);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Object> sendCancellable() {
+        CompletableFuture<@Nullable Object> sent = life.streams.cancellable(this);
+        CompletableFuture<@Nullable Object> answer = sent.copy();
+        var unused = answer.whenCompleteAsync(
+                (value, failure) -> {
+                    sent.cancel(true);
+                    life.thread.runAll();
+                },
+                Runnable::run);
+        return answer;
+    }
+
+    @Override
+    public Flow.Publisher<Object> publisher() {
+        return subscriber -> {
+            life.streams.publisher(this).subscribe(new Prompt(subscriber, life.thread));
+            life.thread.runAll();
+        };
+    }
+
+    private record Prompt(Flow.Subscriber<? super Object> subscriber, TestThread thread)
+            implements Flow.Subscriber<Object> {
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            subscriber.onSubscribe(new Flow.Subscription() {
+                @Override
+                public void request(long count) {
+                    subscription.request(count);
+                    thread.runAll();
+                }
+
+                @Override
+                public void cancel() {
+                    subscription.cancel();
+                    thread.runAll();
+                }
+            });
+        }
+
+        @Override
+        public void onNext(Object element) {
+            subscriber.onNext(element);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            subscriber.onError(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            subscriber.onComplete();
+        }
+    }
+}
