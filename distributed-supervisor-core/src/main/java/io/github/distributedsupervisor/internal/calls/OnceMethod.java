@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
@@ -114,6 +115,10 @@ public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey) {
                 once == null || answersOnce,
                 method,
                 "@Once and @RequestKey need a single answer, which a @Cast or a stream does not have");
+        require(
+                once == null || !method.isAnnotationPresent(Cancellable.class),
+                method,
+                "a call that takes effect once cannot be @Cancellable");
         return once;
     }
 

@@ -31,6 +31,7 @@ final class ChildInstance {
     private final InstanceMaker maker;
     private final ProcessServices services;
     private final MessageHandling messages;
+    private final BackgroundWork background;
     private final ChildProcess process;
     private final InstanceState state;
     final RunHandling runs;
@@ -58,6 +59,7 @@ final class ChildInstance {
         this.runs = new RunHandling(name, this, services.time());
         this.state = new InstanceState(this, process, services);
         this.messages = new MessageHandling(name, this, services, maker);
+        this.background = new BackgroundWork(this, services);
     }
 
     void setOwner(ProcessOwner newOwner) {
@@ -224,6 +226,7 @@ final class ChildInstance {
     }
 
     void stop(StopReason reason, boolean callOnStop) {
+        background.stop(reason);
         quiesce();
         Child stopping = child;
         if (stopping != null && callOnStop) {
@@ -243,7 +246,7 @@ final class ChildInstance {
         }
         Termination ending = termination;
         if (ending != null) {
-            ending.release(false);
+            ending.giveUp();
         }
         dispose();
     }
@@ -345,6 +348,20 @@ final class ChildInstance {
         } finally {
             current.leave();
         }
+    }
+
+    BackgroundWork background() {
+        return background;
+    }
+
+    @Nullable
+    DurableAnswers durableAnswers() {
+        return durable;
+    }
+
+    @Nullable
+    ChildFactory factory() {
+        return maker.factory();
     }
 
     MessageHandling messages() {

@@ -344,7 +344,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public boolean hasTimers() {
-        return timers.anyActive();
+        return timers.anyActive() || instance.background().isActive();
     }
 
     /** Stops the child after the current message. If a failure is given, the stop counts as a crash. */
@@ -425,7 +425,13 @@ public final class ChildProcess implements RunningChild {
     }
 
     private boolean hasMoreToDo() {
-        boolean waiting = open && !over && !mustWait() && (mailbox.hasNext() || timers.anyDue());
+        boolean waiting = open
+                && !over
+                && (mustWait()
+                        ? answerHasWork()
+                        : mailbox.hasNext()
+                                || timers.anyDue()
+                                || instance.background().hasNext(false));
         if (!waiting && orders.isEmpty()) {
             return false; // without asking for the permit, which reads two clocks
         }
@@ -455,8 +461,11 @@ public final class ChildProcess implements RunningChild {
             stopIfAnswered();
             return endIfRequested();
         }
-        if (!open || over || mustWait()) {
+        if (!open || over) {
             return false;
+        }
+        if (mustWait()) {
+            return permitted && workForAnswer();
         }
         if (instance.endRequested()) {
             return endIfRequested();
@@ -470,6 +479,9 @@ public final class ChildProcess implements RunningChild {
             instance.saveIfDurable();
             return endIfRequested();
         }
+        if (instance.background().runNext(false)) {
+            return endIfRequested();
+        }
         Delivery delivery = mailbox.poll();
         if (delivery == null) {
             return false;
@@ -480,6 +492,24 @@ public final class ChildProcess implements RunningChild {
         }
         instance.handle(delivery);
         return endIfRequested();
+    }
+
+    private boolean answerHasWork() {
+        return instance.background().hasNext(true);
+    }
+
+    /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
+    private boolean workForAnswer() {
+        boolean ran = instance.background().runNext(true);
+        if (ran && instance.crashed()) {
+            instance.messages().giveUpAnswers();
+            stopIfAnswered();
+        }
+        return ran;
+    }
+
+    int stepNumber() {
+        return steps;
     }
 
     private void countStep() {
@@ -553,6 +583,7 @@ public final class ChildProcess implements RunningChild {
         over = true;
         open = false;
         timers.close();
+        instance.background().abandon();
     }
 
     void interrupt() {

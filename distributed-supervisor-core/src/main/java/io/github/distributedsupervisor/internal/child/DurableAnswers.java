@@ -86,11 +86,7 @@ final class DurableAnswers {
             Reply ready = reply instanceof Reply.Answer answer
                     ? new Reply.Answer(answer.payload().encoded(codec))
                     : reply;
-            Termination ending = instance.termination();
-            if (ending != null) {
-                ending.hold(delivery, ready);
-                return;
-            }
+
             save((where, failure) -> delivery.reply(
                     failure == null
                             ? ready
@@ -107,14 +103,24 @@ final class DurableAnswers {
         save((where, failure) -> {});
     }
 
-    private void save(StateWrites.Waiter waiter) {
+    /** For a child that terminates itself, the save of its end takes the place of this one. */
+    void save(StateWrites.Waiter waiter) {
+        Termination ending = instance.termination();
+        if (ending == null) {
+            write(waiter);
+        } else {
+            ending.await(waiter);
+        }
+    }
+
+    private void write(StateWrites.Waiter waiter) {
         writes.save(instance.state().stateOf(child), waiter);
     }
 
     /** A checkpoint takes its turn among the other writes, so that none of them replaces it. */
     CompletableFuture<Checkpoint> checkpoint() {
         CompletableFuture<Checkpoint> kept = new CompletableFuture<>();
-        save((where, failure) -> {
+        write((where, failure) -> {
             if (failure == null) {
                 kept.complete(where);
             } else {

@@ -63,12 +63,16 @@ public record Envelope(
         INVOKE,
         /** A method call without an answer. */
         INVOKE_CAST,
+        /** A call of a method that returns a stream. The answer says that the stream is open. */
+        SUBSCRIBE,
+        /** Asks for elements, or cancels. The node handles it, so it never enters a mailbox. */
+        STREAM_SIGNAL,
         /** A method call that its sender may repeat. An earlier version cannot read it, and so never executes it twice. */
         INVOKE_ONCE;
 
         /** Whether the sender gets the answer of the child. */
         public boolean isAnswered() {
-            return this == CALL || this == INVOKE || this == INVOKE_ONCE;
+            return this == CALL || this == INVOKE || this == INVOKE_ONCE || this == SUBSCRIBE;
         }
     }
 }

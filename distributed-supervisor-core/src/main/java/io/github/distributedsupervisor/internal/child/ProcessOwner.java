@@ -43,8 +43,8 @@ public interface ProcessOwner {
      *
      * @param receipts what its tombstone keeps; null for those that are saved already
      */
-    default CompletableFuture<?> terminating(RunningChild process, byte @Nullable [] receipts) {
-        return CompletableFuture.completedFuture(null);
+    default CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
+        return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
     }
 
     /**

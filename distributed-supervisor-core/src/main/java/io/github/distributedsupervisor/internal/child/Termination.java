@@ -1,12 +1,13 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.state.StateWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ final class Termination {
     private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
 
     private final ChildInstance instance;
-    private final List<Consumer<Boolean>> waiters = new ArrayList<>();
+    private final List<StateWrites.Waiter> waiters = new ArrayList<>();
     private volatile Stage stage = Stage.REQUESTED;
 
     private enum Stage {
@@ -44,18 +45,19 @@ final class Termination {
     }
 
     void hold(Delivery delivery, Reply reply) {
-        await(recorded -> delivery.reply(recorded ? reply : new Reply.Lost("the end of the child was not confirmed")));
+        await((where, failure) ->
+                delivery.reply(failure == null ? reply : new Reply.Lost("the end of the child was not confirmed")));
     }
 
     void whenRecorded(Runnable action) {
-        await(recorded -> {
-            if (recorded) {
+        await((where, failure) -> {
+            if (failure == null) {
                 action.run();
             }
         });
     }
 
-    private void await(Consumer<Boolean> waiter) {
+    void await(StateWrites.Waiter waiter) {
         if (waiters.isEmpty() && instance.messages().awaitsAnswer()) {
             instance.process().after(OTHER_ANSWERS, () -> instance.process().order(instance.messages()::giveUpAnswers));
         }
@@ -69,12 +71,11 @@ final class Termination {
             durable.settle(
                     mayWait ? StopReason.TERMINATED : StopReason.FENCED); // no earlier state may follow this write
         }
-        CompletableFuture<?> written = instance.owner()
+        CompletableFuture<Checkpoint> written = instance.owner()
                 .terminating(instance.process(), instance.state().onlyReceipts());
         try {
             if (mayWait) {
-                instance.confirmed("the end", written);
-                release(true);
+                release(instance.confirmed("the end", written), null);
             }
         } catch (SupervisorException e) {
             LOG.debug(
@@ -86,8 +87,12 @@ final class Termination {
         }
     }
 
-    void release(boolean recorded) {
-        waiters.forEach(waiter -> waiter.accept(recorded));
+    void giveUp() {
+        release(null, new IllegalStateException("the child has stopped"));
+    }
+
+    private void release(@Nullable Checkpoint where, @Nullable Throwable failure) {
+        waiters.forEach(waiter -> waiter.accept(where, failure));
         waiters.clear();
     }
 }

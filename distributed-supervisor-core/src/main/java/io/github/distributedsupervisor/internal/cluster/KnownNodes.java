@@ -132,7 +132,7 @@ final class KnownNodes {
                 guard.electorate(),
                 types,
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
-                Announcement.FORMAT,
+                FormatAgreement.NEWEST,
                 guard.standing(),
                 true);
     }
@@ -210,6 +210,11 @@ final class KnownNodes {
         boolean allAnswered =
                 members.stream().allMatch(id -> id.equals(self()) || others.containsKey(id) || isNoneAt(id));
         return format.reach(others.values(), allAnswered);
+    }
+
+    @Nullable
+    String useFormat8() {
+        return format.useFormat8(others.values());
     }
 
     /** Counts children that were assigned to a node, until that node announces its own number. */

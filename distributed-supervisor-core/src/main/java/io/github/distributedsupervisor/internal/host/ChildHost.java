@@ -471,7 +471,7 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     @Override
-    public CompletableFuture<?> terminating(RunningChild process, byte @Nullable [] receipts) {
+    public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
         UnaryOperator<ChildRecord> end = record -> !record.live()
                 ? record
                 : (receipts == null ? record : record.checkpointed(receipts)).stopping(time.epochMillis());

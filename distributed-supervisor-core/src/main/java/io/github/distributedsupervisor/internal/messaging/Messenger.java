@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends calls and casts, and converts the replies to answers and exceptions for the caller. */
 public final class Messenger {
 
+    public final Streams streams;
     private final Channels channels;
     private final MessageCodec codec;
     private final Time time;
@@ -59,6 +61,7 @@ public final class Messenger {
      */
     public Messenger(
             Channels channels,
+            Streams streams,
             MessageCodec codec,
             SizeLimits limits,
             Time time,
@@ -73,6 +76,7 @@ public final class Messenger {
         this.calls = calls;
         this.observing = observing;
         this.channels = channels;
+        this.streams = streams;
         this.codec = codec;
         this.limits = limits;
         this.time = time;
@@ -85,6 +89,7 @@ public final class Messenger {
 
     private Messenger(Messenger base, boolean creates, Map<String, OnceMethod> onceMethods) {
         this.causes = base.causes;
+        this.streams = base.streams;
         this.expireCasts = base.expireCasts;
         this.droppedCasts = base.droppedCasts;
         this.calls = base.calls;
@@ -169,7 +174,7 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(call, waiting, answer, (reply, step) -> completion.complete(step));
+        send(call, waiting, answer, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -199,10 +204,11 @@ public final class Messenger {
     /** Sends a call without waiting for the answer. */
     public CompletableFuture<@Nullable Object> callAsync(
             String name, Envelope.Kind kind, Payload message, Duration timeout) {
-        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()));
+        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()), null);
     }
 
-    CompletableFuture<@Nullable Object> callAsync(Call call) {
+    /** @param end the call is observed until this completes; null for its answer */
+    CompletableFuture<@Nullable Object> callAsync(Call call, @Nullable CompletableFuture<?> end) {
         if (answerBytes.get() > channels.capacity().space().limit()) {
             throw new MailboxFullException("nothing was sent to child '" + call.name()
                     + "': the answers to earlier asynchronous calls wait for"
@@ -210,7 +216,7 @@ public final class Messenger {
                     + " their own executor, for example with thenApplyAsync");
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(call, List.of(), answer, this::callBack);
+        send(call, List.of(), answer, end == null ? answer : end, this::callBack);
         return answer;
     }
 
@@ -229,6 +235,7 @@ public final class Messenger {
             Call call,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
+            CompletableFuture<?> observed,
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
         RepeatableCall repeatable = repeatableOf(call);
@@ -238,7 +245,7 @@ public final class Messenger {
         // the observer gets every exception of a child as text, whatever the caller gets
         AtomicReference<@Nullable RuntimeException> asText = new AtomicReference<>();
         if (sending != null) {
-            answer.whenCompleteAsync(
+            observed.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
         List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
@@ -259,12 +266,13 @@ public final class Messenger {
     }
 
     private @Nullable RepeatableCall repeatableOf(Call call) {
-        OnceMethod method =
-                onceMethods.isEmpty() ? null : onceMethods.get(call.message().signature());
+        OnceMethod method = onceMethods.isEmpty() || call.kind() != Envelope.Kind.INVOKE
+                ? null
+                : onceMethods.get(call.message().signature());
         return method == null ? null : new RepeatableCall(method, sender);
     }
 
-    private static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
+    static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
         if (first.isEmpty() || overriding.isEmpty()) {
             return first.isEmpty() ? overriding : first;
         }
@@ -320,18 +328,19 @@ public final class Messenger {
                 answer.complete(answered.payload().value(codec));
                 return;
             }
-            Exception thrown;
-            if (reply instanceof Reply.Failed failed) {
-                thrown = calls.reader().read(call.name(), failed, call.declared());
-            } else {
-                thrown = reply == null && failure != null
-                        ? causes.explain(failure, call.name(), senders)
-                        : failureOf(call.name(), reply);
-            }
+            Exception thrown = reply == null && failure != null
+                    ? causes.explain(failure, call.name(), senders)
+                    : failureOf(call.name(), reply, call.declared());
             answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {
             answer.completeExceptionally(e);
         }
+    }
+
+    Exception failureOf(String name, @Nullable Reply reply, List<Class<?>> declared) {
+        return reply instanceof Reply.Failed failed
+                ? calls.reader().read(name, failed, declared)
+                : failureOf(name, reply);
     }
 
     /** The exception for a reply that is not an answer. */

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
@@ -86,7 +87,8 @@ final class SimulatedNode {
                 asIfLarge ? 1 : 1_024,
                 asIfLarge ? 1 : 8,
                 false,
-                Behaviour.of(Defaults.V0_2));
+                Behaviour.of(Defaults.V0_2),
+                DistributedSupervisorBuilder.DEFAULT_MAX_STREAMS);
     }
 
     private final int number;
