@@ -25,6 +25,7 @@
     <module>distributed-supervisor-test</module>
     <module>distributed-supervisor-spring-boot-starter</module>
     <module>sample-app</module>
+    <module>examples/accounts</module>
     <module>benchmarks</module>
     <module>multi-jvm-tests</module>
     <module>container-tests</module>

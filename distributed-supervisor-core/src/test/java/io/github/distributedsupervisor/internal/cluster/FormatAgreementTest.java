@@ -54,4 +54,18 @@ class FormatAgreementTest {
         agreement.heard(node(NodeState.READY, 0, ""));
         assertThat(agreement.isReached()).isFalse();
     }
+
+    @Test
+    void format8WaitsForAllNodesAndThenKeepsEarlierOnesOut() {
+        assertThat(agreement.useFormat8(List.of(node(NodeState.READY, 7, "")))).contains("earlier version");
+        assertThat(agreement.addTo("")).isEmpty();
+        assertThat(agreement.useFormat8(List.of(node(NodeState.READY, 8, "")))).isNull();
+
+        FormatAgreement next = new FormatAgreement();
+        next.heard(node(NodeState.READY, 8, agreement.addTo("")));
+        assertThat(next.addTo("")).startsWith("entities=");
+        assertThat(new NodeIdentity(null, Map.of()).differencesFrom(next.addTo("")))
+                .isEmpty();
+        assertThat(next.useFormat8(List.of(node(NodeState.ABSENT, 7, "")))).isNull();
+    }
 }

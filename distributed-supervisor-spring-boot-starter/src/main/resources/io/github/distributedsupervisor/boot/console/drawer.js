@@ -1,7 +1,7 @@
 import { go, state } from './address.js';
 import { byId, copy, icon, make, swatch, sync, write } from './dom.js';
 import { statusLabel } from './table.js';
-import { ACTIONS, STATUSES, count, duration, event, placement } from './words.js';
+import { ACTIONS, STATUSES, count, duration, event, placement, readable } from './words.js';
 
 const drawer = byId('drawer');
 const parts = {};
@@ -29,7 +29,7 @@ export function startDrawer() {
 export function turnDrawer() {
   if (state.child && drawer.dataset.child !== state.child) {
     drawer.dataset.child = state.child;
-    write(byId('child-name'), state.child);
+    write(byId('child-name'), readable(state.child));
     Object.values(parts).forEach((each) => {
       each.replaceChildren();
       delete each.dataset.shown;

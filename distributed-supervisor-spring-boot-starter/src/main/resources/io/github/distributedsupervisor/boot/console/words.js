@@ -228,3 +228,15 @@ export function duration(millis) {
   const number = millis / size;
   return `${size > 1 && number < 10 ? Math.round(10 * number) / 10 : Math.round(number)} ${name}`;
 }
+
+/** The name of a child, with the id of an entity as it was given. An id with invisible characters stays escaped. */
+export function readable(name) {
+  const unpack = (_, packed) => `:${[...atob(packed.replaceAll('-', '+').replaceAll('_', '/'))]
+    .map((byte) => `~${byte.charCodeAt(0).toString(16).padStart(2, '0')}`).join('')}`;
+  try {
+    const text = decodeURIComponent(name.replace(/:~~(.*)/, unpack).replaceAll('~', '%'));
+    return /[\p{C}~]|[^\S ]| $| {2}/u.test(text) ? name : text;
+  } catch {
+    return name;
+  }
+}

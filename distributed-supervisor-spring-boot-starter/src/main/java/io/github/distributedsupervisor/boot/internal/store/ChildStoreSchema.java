@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
 import java.util.List;
@@ -10,11 +12,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+import org.springframework.context.EnvironmentAware;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -23,7 +28,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.StringUtils;
 
 /** Creates the table of the store, if the properties say so, and checks that it exists. */
-public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer {
+public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer implements EnvironmentAware {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChildStoreSchema.class);
     private static final String PLATFORM = "@@platform@@";
@@ -36,6 +41,8 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
     private final JdbcTemplate jdbc;
     /** The script that should have run, but that the library does not have. */
     private @Nullable String missingScript;
+
+    private Defaults defaults = Defaults.V0_2;
 
     public ChildStoreSchema(DataSource dataSource, Store store) {
         this(dataSource, store, new DatabaseInitializationSettings());
@@ -113,6 +120,7 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
     public void requireTable() {
         DataAccessException why = whyNoTable();
         if (why == null) {
+            checkCase();
             return;
         }
         String noTable = "The database has no table '" + store.table()
@@ -131,6 +139,37 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
                 "Set distributed-supervisor.store.initialize-schema=always to have it created, or create it yourself with"
                         + " a script of io/github/distributedsupervisor/boot/store.",
                 why);
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        defaults = Defaults.parse(
+                SupervisorProperties.bind(environment, BindHandler.DEFAULT).defaults());
+    }
+
+    private void checkCase() {
+        if (!ignoresCase()) {
+            return;
+        }
+        String problem = "The column child_name of the table '" + store.table()
+                + "' ignores case, so the children 'cart:a' and 'cart:A' would share one row.";
+        String action = "Give the column a case-sensitive type or collation, such as utf8mb4_bin.";
+        if (defaults != Defaults.V0_2) {
+            throw new InvalidSupervisorSetupException(problem, action);
+        }
+        LOGGER.warn("{} {}", problem, action);
+    }
+
+    /** Compares two letters by the rules of the column, without reading or writing a row. */
+    private boolean ignoresCase() {
+        String sql = "SELECT CASE WHEN COALESCE(MAX(child_name), 'a') = 'A' THEN 1 ELSE 0 END FROM " + store.table()
+                + " WHERE 1 = 0";
+        try {
+            return jdbc.queryForList(sql, Integer.class).contains(1);
+        } catch (DataAccessException e) {
+            LOGGER.debug("The database does not tell whether names are case-sensitive", e);
+            return false;
+        }
     }
 
     private @Nullable DataAccessException whyNoTable() {

@@ -1,0 +1,69 @@
+package io.github.distributedsupervisor.internal.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.state.Receipts;
+import io.github.distributedsupervisor.internal.transport.SimpleValues;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReceiptsTest {
+
+    private static final UUID SENDER = new UUID(1, 2);
+    private static final Receipts.Id KEY = Receipts.Id.ofKey(new UUID(3, 4));
+    private static final byte[] STATE = {0, 0, 0, 1, 42};
+
+    private final Receipts receipts = new Receipts();
+
+    @Test
+    void lateCopyOfAClosedCallIsRefusedAlsoAfterARestart() {
+        Receipts.Id first = new Receipts.Id(SENDER, 1);
+        receipts.heardFrom(SENDER, 1, 9_000);
+        receipts.end(first, 0, 0, new byte[] {7});
+        receipts.heardFrom(SENDER, 2, 9_000);
+        Receipts restored = Receipts.of(receipts.addTo(STATE), 8_999);
+        restored.heardFrom(SENDER, 1, 5_000);
+        assertThat(restored.find(first)).isNull();
+        assertThat(restored.isClosed(first)).isTrue();
+        assertThat(Receipts.of(restored.addTo(STATE), 9_000).addTo(STATE)).isEqualTo(STATE);
+    }
+
+    @Test
+    void formatIsStable() {
+        receipts.end(KEY, 5, 0x2000, new byte[] {7});
+        assertThat(HexFormat.of().formatHex(receipts.addTo(STATE)))
+                .isEqualTo(
+                        "8d57a7e8" + "00000027" + "0000000000002000" + "00000000" + "00000000000000030000000000000004"
+                                + "0000000000000005" + "0000000000002000" + "000107" + "000000012a");
+    }
+
+    @Test
+    void onlyARecordWithReceiptsHasFormat8() throws IOException {
+        receipts.end(KEY, 5, 9_000, new byte[] {7});
+        ChildRecord plain = TestRecords.created(1).checkpointed(STATE);
+        ChildRecord used = plain.checkpointed(receipts.addTo(STATE));
+        assertThat(Stream.of(plain, used, used.removed(null, 8_999), used.removed(null, 9_000))
+                        .map(record -> (int) RecordFormat.toBytes(record)[0]))
+                .containsExactly(2, 8, 8, 2);
+        byte[] remains = RecordFormat.fromBytes(RecordFormat.toBytes(used.removed(null, 2)))
+                .state();
+        assertThat(Receipts.stateIn(remains)).isNull();
+        assertThat(Receipts.of(remains, 2).find(KEY).answer()).containsExactly(7);
+    }
+
+    @Test
+    void theDocumentedRateFitsIntoTheDefaultLimit() {
+        byte[] number = new byte[1 + SimpleValues.encode(1L).length];
+        for (int minute = 0; minute < 25; minute++) {
+            receipts.prune(minute * 60_000L);
+            for (int i = 0; i < 2_300; i++) {
+                receipts.end(Receipts.Id.ofKey(new UUID(minute, i)), 0, (minute + 10) * 60_000L, number);
+            }
+            assertThat(receipts.bytes()).isLessThan(DistributedSupervisorBuilder.DEFAULT_MAX_RECEIPTS_SIZE);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.github.distributedsupervisor.test.entities;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisedChild;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+@SupervisedChild(value = "volatile", onDemand = true)
+class VolatileCart implements Cart, Child, Stateful<List<String>> {
+
+    private final CompletableFuture<String> waiting = new CompletableFuture<>();
+    private List<String> lines = new ArrayList<>();
+    private ChildContext context;
+
+    @Override
+    public void onStart(ChildContext newContext) {
+        context = newContext;
+    }
+
+    @Override
+    public int add(String article) {
+        lines.add(article);
+        return lines.size();
+    }
+
+    @Override
+    public CompletableFuture<Integer> addAsync(String article) {
+        return CompletableFuture.completedFuture(add(article));
+    }
+
+    @Override
+    public int addPlainly(String article) {
+        return add(article);
+    }
+
+    @Override
+    public int addAll(String key, Set<String> articles) throws SoldOut {
+        if (articles.contains("rare")) {
+            throw new SoldOut(lines.size());
+        }
+        lines.addAll(articles);
+        return lines.size();
+    }
+
+    @Override
+    public int addForAnHour(UUID key) {
+        return add("hour");
+    }
+
+    @Override
+    public CompletableFuture<String> addAnd(String key, String action) {
+        add(action);
+        if (action.contains("save")) {
+            context.checkpoint();
+        }
+        if (action.contains("end")) {
+            context.terminate();
+        }
+        if (action.contains("crash")) {
+            throw new IllegalStateException("told to");
+        }
+        return action.equals("wait") ? waiting : CompletableFuture.completedFuture(action.repeat(1_000));
+    }
+
+    @Override
+    public List<String> checkOut(String key) {
+        context.terminate();
+        return lines;
+    }
+
+    @Override
+    public int abandon() {
+        context.terminate();
+        return lines.size();
+    }
+
+    @Override
+    public void endIn(Duration delay) {
+        context.remind("end", delay);
+    }
+
+    @Override
+    public void onSchedule(Due due) {
+        context.terminate();
+    }
+
+    @Override
+    public Object onCall(Object message) {
+        return abandon();
+    }
+
+    @Override
+    public void finishWaiting() {
+        waiting.complete("finished");
+    }
+
+    @Override
+    public List<String> articles() {
+        return lines;
+    }
+
+    @Override
+    public String id() {
+        return context.id();
+    }
+
+    @Override
+    public List<String> captureState() {
+        return lines;
+    }
+
+    @Override
+    public void restoreState(List<String> saved) {
+        lines = saved;
+    }
+}

@@ -1,0 +1,71 @@
+package com.example.accounts;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+/** The HTTP interface. The starter gives each failed call its status. */
+@RestController
+@RequestMapping("/accounts/{id}")
+class AccountController {
+
+    private static final String KEY = "Idempotency-Key";
+    private static final long LARGEST_AMOUNT = 1_000_000_000;
+
+    private final DistributedSupervisor supervisor;
+
+    record Booked(long balance) {}
+
+    AccountController(DistributedSupervisor supervisor) {
+        this.supervisor = supervisor;
+    }
+
+    @PutMapping
+    Account.Statement open(@PathVariable String id) {
+        return supervisor.entity(Account.TYPE, id, Account.class).statement();
+    }
+
+    @GetMapping
+    Account.Statement read(@PathVariable String id) {
+        return existing(id).statement();
+    }
+
+    @PostMapping("/deposits")
+    Booked deposit(
+            @PathVariable String id,
+            @RequestHeader(name = KEY, required = false) @Nullable String key,
+            @RequestParam long amount) {
+        return new Booked(existing(id).deposit(key, checked(amount)));
+    }
+
+    @PostMapping("/transfers")
+    Booked transfer(
+            @PathVariable String id,
+            @RequestHeader(KEY) String key,
+            @RequestParam String to,
+            @RequestParam long amount) {
+        existing(to).statement(); // 404 for an unknown receiver
+        return new Booked(existing(id).transfer(key, to, checked(amount)));
+    }
+
+    private Account existing(String id) {
+        return supervisor.existingEntity(Account.TYPE, id, Account.class);
+    }
+
+    private static long checked(long amount) {
+        if (amount < 1 || amount > LARGEST_AMOUNT) {
+            throw new ResponseStatusException(
+                    HttpStatus.BAD_REQUEST, "The amount must be 1 to " + LARGEST_AMOUNT + ".");
+        }
+        return amount;
+    }
+}

@@ -1,0 +1,55 @@
+package com.example.accounts;
+
+import com.example.accounts.Account.Payment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The state of an account. It is saved as a whole, so money is always either in the balance or in the outbox. */
+final class Ledger {
+
+    private final List<Payment> outbox = new ArrayList<>();
+    private final Map<String, Long> lastReceived = new HashMap<>();
+    private long lastSent;
+    private long balance;
+
+    long balance() {
+        return balance;
+    }
+
+    long underWay() {
+        return outbox.stream().mapToLong(Payment::amount).sum();
+    }
+
+    long deposit(long amount) {
+        balance = Math.addExact(balance, amount);
+        return balance;
+    }
+
+    long pay(String to, long amount) {
+        if (amount > balance) {
+            throw new InsufficientFundsException();
+        }
+        outbox.add(new Payment(++lastSent, to, amount));
+        balance -= amount;
+        return balance;
+    }
+
+    Map<String, List<Payment>> outboxByReceiver() {
+        return outbox.stream().collect(Collectors.groupingBy(Payment::to));
+    }
+
+    void confirm(List<Payment> payments) {
+        outbox.removeAll(payments);
+    }
+
+    /** A sender repeats its payments until they are confirmed, so the same one can arrive several times. */
+    void receive(String from, Payment payment) {
+        if (payment.number() > lastReceived.getOrDefault(from, 0L)) {
+            deposit(payment.amount());
+            lastReceived.put(from, payment.number());
+        }
+    }
+}

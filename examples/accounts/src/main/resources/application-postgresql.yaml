@@ -1,0 +1,7 @@
+spring:
+  datasource:
+    url: jdbc:postgresql://localhost/accounts
+
+distributed-supervisor:
+  cluster:
+    records: database

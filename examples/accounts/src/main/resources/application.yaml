@@ -1,0 +1,24 @@
+server:
+  # The example has no login.
+  address: 127.0.0.1
+
+spring:
+  application:
+    name: accounts
+  datasource:
+    # Spring closes the database, after the children have stopped. H2 writes each commit at once.
+    url: jdbc:h2:file:./target/accounts;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0
+  mvc:
+    problemdetails:
+      enabled: true
+
+distributed-supervisor:
+  defaults: v0.3
+  # Longer than a failover, so that a repeated call reaches the new node in time.
+  call-timeout: 10s
+  store:
+    type: jdbc
+    initialize-schema: always
+  cluster:
+    type: database
+    name: accounts

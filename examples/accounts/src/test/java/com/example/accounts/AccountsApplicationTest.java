@@ -1,0 +1,78 @@
+package com.example.accounts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.ResponseEntity;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.web.client.RestClient;
+
+@DirtiesContext
+@SpringBootTest(
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = {"spring.datasource.url=jdbc:h2:mem:accounts", "distributed-supervisor.cluster.port=22900"})
+class AccountsApplicationTest {
+
+    private final RestClient client;
+
+    AccountsApplicationTest(@LocalServerPort int port) {
+        client = RestClient.builder()
+                .baseUrl("http://127.0.0.1:" + port + "/accounts/")
+                .defaultStatusHandler(status -> true, (request, response) -> {})
+                .build();
+    }
+
+    private void open(String id, long amount) {
+        client.put().uri("{id}", id).retrieve().toBodilessEntity();
+        assertThat(post(id + "/deposits?amount=" + amount, "first")).startsWith("200");
+    }
+
+    private String post(String path, String key) {
+        ResponseEntity<String> response = client.post()
+                .uri(path)
+                .header("Idempotency-Key", key)
+                .retrieve()
+                .toEntity(String.class);
+        return response.getStatusCode().value() + " " + response.getBody();
+    }
+
+    private void awaitBalance(String id, long balance) {
+        await().untilAsserted(
+                        () -> assertThat(client.get().uri("{id}", id).retrieve().body(Account.Statement.class))
+                                .isEqualTo(new Account.Statement(id, balance, 0)));
+    }
+
+    @Test
+    void repeatedTransferIsBookedOnce() {
+        open("ann", 100);
+        open("petty cash", 5);
+        for (int i = 0; i < 3; i++) {
+            assertThat(post("ann/transfers?to=petty cash&amount=30", "rent")).isEqualTo("200 {\"balance\":70}");
+        }
+        awaitBalance("ann", 70);
+        awaitBalance("petty cash", 35);
+    }
+
+    @Test
+    void refusedRequestsHaveTheirStatusAndBookNothing() {
+        open("bob", 10);
+        assertThat(post("bob/transfers?to=nobody&amount=1", "a")).startsWith("404");
+        assertThat(post("bob/transfers?to=bob&amount=11", "b"))
+                .startsWith("409")
+                .contains("too little money");
+        assertThat(post("bob/transfers?to=bob&amount=-1", "c")).startsWith("400");
+        assertThat(post("bob/deposits?amount=11", "first")).startsWith("422");
+        awaitBalance("bob", 10);
+    }
+
+    @Test
+    void paymentThatArrivesTwiceCountsOnce() {
+        Ledger ledger = new Ledger();
+        List.of("ann", "ann", "bob").forEach(from -> ledger.receive(from, new Account.Payment(1, "shop", 5)));
+        assertThat(ledger.balance()).isEqualTo(10);
+    }
+}
