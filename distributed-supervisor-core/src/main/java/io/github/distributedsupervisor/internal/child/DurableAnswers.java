@@ -86,6 +86,7 @@ final class DurableAnswers {
             Reply ready = reply instanceof Reply.Answer answer
                     ? new Reply.Answer(answer.payload().encoded(codec))
                     : reply;
+
             save((where, failure) -> delivery.reply(
                     failure == null
                             ? ready
@@ -102,14 +103,24 @@ final class DurableAnswers {
         save((where, failure) -> {});
     }
 
-    private void save(StateWrites.Waiter waiter) {
-        writes.save(instance.stateOf(child), waiter);
+    /** For a child that terminates itself, the save of its end takes the place of this one. */
+    void save(StateWrites.Waiter waiter) {
+        Termination ending = instance.termination();
+        if (ending == null) {
+            write(waiter);
+        } else {
+            ending.await(waiter);
+        }
+    }
+
+    private void write(StateWrites.Waiter waiter) {
+        writes.save(instance.state().stateOf(child), waiter);
     }
 
     /** A checkpoint takes its turn among the other writes, so that none of them replaces it. */
     CompletableFuture<Checkpoint> checkpoint() {
         CompletableFuture<Checkpoint> kept = new CompletableFuture<>();
-        save((where, failure) -> {
+        write((where, failure) -> {
             if (failure == null) {
                 kept.complete(where);
             } else {
@@ -117,10 +128,6 @@ final class DurableAnswers {
             }
         });
         return kept;
-    }
-
-    boolean isNewest(byte[] state) {
-        return writes.isNewest(state);
     }
 
     /** Lets the answers leave before the record says that the child has ended. */

@@ -140,6 +140,11 @@ public class NodeDirectory {
         return known.allReadNewestFormat();
     }
 
+    /** See {@link FormatAgreement#useFormat8}. */
+    public @Nullable String useFormat8() {
+        return known.useFormat8();
+    }
+
     /** Whether a node has announced that it knows the operation for several messages. */
     public boolean readsBatches(String node) {
         Announcement announcement = known.of(node);

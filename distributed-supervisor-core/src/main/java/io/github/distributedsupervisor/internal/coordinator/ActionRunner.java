@@ -115,7 +115,11 @@ public final class ActionRunner {
         } else if (action instanceof Action.Wake sleeping) {
             coordinator.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
-            claims.remove(remove.record());
+            if (remove.record().hasReceipts(context.time().epochMillis())) {
+                withWhole(remove.record(), threads.control(), claims::remove);
+            } else {
+                claims.remove(remove.record());
+            }
         } else if (action instanceof Action.Forget forget
                 && guard.mayForget(
                         forget.record().incarnation(), forget.record().changedAt())) {

@@ -11,8 +11,8 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final ChildHost host;
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
-    private final Function<String, CompletableFuture<NodeReply>> wake;
+    private final BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake;
 
     public RegistryWhereabouts(
             NodeDirectory directory,
@@ -34,7 +34,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             ChildHost host,
             ChildTypes types,
             BooleanSupplier cutOff,
-            Function<String, CompletableFuture<NodeReply>> wake) {
+            BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake) {
         this.directory = directory;
         this.records = records;
         this.host = host;
@@ -55,21 +55,32 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public CompletableFuture<Found> find(String name) {
+        return find(name, true);
+    }
+
+    @Override
+    public CompletableFuture<Found> findExisting(String name) {
+        return find(name, false);
+    }
+
+    private CompletableFuture<Found> find(String name, boolean creates) {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
         boolean wasCutOff = cutOff.getAsBoolean();
-        return records.hint(name)
+        // a tombstone has the answers of repeated calls, and may be only in its row
+        boolean certain = !creates && records.whyNothingStarts() == null;
+        return (certain ? records.read(name) : records.hint(name))
                 .thenComposeAsync(
                         record -> record == null && (wasCutOff || cutOff.getAsBoolean())
                                 // this node has lost contact with the others, so the record may exist there; the
                                 // channel searches again later
                                 ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
-                                : interpret(name, record),
+                                : interpret(name, record, creates),
                         Runnable::run);
     }
 
-    private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record) {
+    private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record, boolean creates) {
         if (record == null || !record.live()) {
             // only the coordinator knows whether a record is still in the store, or was removed from the map
             boolean uncertain = record == null
@@ -79,12 +90,12 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return uncertain || types.startsOnDemand(name)
-                    ? wake(name)
-                    : CompletableFuture.completedFuture(Found.NOTHING);
+            return uncertain || (creates && types.startsOnDemand(name))
+                    ? wake(name, creates)
+                    : CompletableFuture.completedFuture(Found.ended(record == null ? null : record.state()));
         }
         if (record.phase() == Phase.PASSIVE) {
-            return wake(name);
+            return wake(name, creates);
         }
         if (record.phase() == Phase.RELEASED && record.spec().notes().suspended()) {
             return findSuspended(record);
@@ -92,7 +103,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         Found found = locate(record);
         // the coordinator puts the child first, and answers when it runs
         return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
-                ? wake(name)
+                ? wake(name, creates)
                 : CompletableFuture.completedFuture(found);
     }
 
@@ -102,7 +113,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
         }
         return types.startsOnDemand(name) && name.startsWith(record.spec().type() + ":")
-                ? wake(name)
+                ? wake(name, true)
                 : CompletableFuture.completedFuture(
                         Found.refused(
                                 "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
@@ -142,8 +153,8 @@ public final class RegistryWhereabouts implements Whereabouts {
                 + " @SupervisedChild(\"" + type + "\"), or terminate the child";
     }
 
-    private CompletableFuture<Found> wake(String name) {
-        return wake.apply(name)
+    private CompletableFuture<Found> wake(String name, boolean creates) {
+        return wake.apply(name, creates)
                 .thenApplyAsync(
                         reply -> switch (reply.status()) {
                             case OK, TAKEN -> {

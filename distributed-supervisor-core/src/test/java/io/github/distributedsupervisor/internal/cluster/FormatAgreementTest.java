@@ -24,7 +24,7 @@ class FormatAgreementTest {
                 .isFalse();
         assertThat(agreement.reach(List.of(node(NodeState.ABSENT, 0, "")), true))
                 .isFalse();
-        assertThat(agreement.addTo("a=b\n")).isEqualTo("a=b\n");
+        assertThat(agreement.addTo("a=b\n", false)).isEqualTo("a=b\n");
 
         assertThat(agreement.reach(List.of(node(NodeState.READY, 7, "")), true)).isTrue();
     }
@@ -32,7 +32,7 @@ class FormatAgreementTest {
     @Test
     void newNodeFollowsAClusterThatHasSwitched() {
         agreement.reach(List.of(), true);
-        String settings = agreement.addTo("a=b\n");
+        String settings = agreement.addTo("a=b\n", false);
 
         assertThat(new FormatAgreement().reach(List.of(node(NodeState.READY, 7, settings)), false))
                 .isTrue();
@@ -53,5 +53,19 @@ class FormatAgreementTest {
 
         agreement.heard(node(NodeState.READY, 0, ""));
         assertThat(agreement.isReached()).isFalse();
+    }
+
+    @Test
+    void format8WaitsForAllNodesAndThenKeepsEarlierOnesOut() {
+        assertThat(agreement.useFormat8(List.of(node(NodeState.READY, 7, "")))).contains("earlier version");
+        assertThat(agreement.addTo("", false)).isEmpty();
+        assertThat(agreement.useFormat8(List.of(node(NodeState.READY, 8, "")))).isNull();
+
+        FormatAgreement next = new FormatAgreement();
+        next.heard(node(NodeState.READY, 8, agreement.addTo("", false)));
+        assertThat(next.addTo("", false)).startsWith("entities=");
+        assertThat(new NodeIdentity(null, Map.of()).differencesFrom(next.addTo("", false)))
+                .isEmpty();
+        assertThat(next.useFormat8(List.of(node(NodeState.ABSENT, 7, "")))).isNull();
     }
 }

@@ -2,10 +2,13 @@ package io.github.distributedsupervisor.test.internal.witness;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Records when the instances of all children ran, and which nodes could not reach each other at which time. Safe for
@@ -15,6 +18,7 @@ public final class LifeLog {
 
     private final LongSupplier clock;
     private final List<Life> lives = new ArrayList<>();
+    private final Set<String> onlyInRuns = new HashSet<>();
     private final List<Apart> aparts = new ArrayList<>();
     private final Map<Integer, Long> adopted = new HashMap<>();
 
@@ -41,6 +45,11 @@ public final class LifeLog {
     /** Records that an instance continues with another incarnation, because a split cluster was merged. */
     public synchronized void adopted(int life, long incarnation) {
         adopted.put(life, incarnation);
+    }
+
+    /** Notes a child that acts only in its runs, so that it may have an idle instance on a node that is cut off. */
+    public synchronized void mayOverlapWhileApart(String name) {
+        onlyInRuns.add(name);
     }
 
     /** Records that an instance has ended. */
@@ -105,6 +114,12 @@ public final class LifeLog {
 
     /** Describes all errors until now: overlapping instances, and incarnations that did not grow. */
     public synchronized List<String> violations(boolean overlapAllowedWhilePartitioned) {
-        return new Verdict(aparts, overlapAllowedWhilePartitioned, clock.getAsLong()).on(lives);
+        List<String> violations = new ArrayList<>();
+        lives.stream()
+                .collect(Collectors.partitioningBy(
+                        life -> overlapAllowedWhilePartitioned || onlyInRuns.contains(life.name())))
+                .forEach(
+                        (allowed, some) -> violations.addAll(new Verdict(aparts, allowed, clock.getAsLong()).on(some)));
+        return violations;
     }
 }
