@@ -28,6 +28,7 @@
     <module>benchmarks</module>
     <module>multi-jvm-tests</module>
     <module>container-tests</module>
+    <module>examples/chat</module>
   </modules>
 
   <properties>
@@ -46,6 +47,8 @@
     <archunit.version>1.5.1</archunit.version>
     <kubernetes-client.version>25.0.0</kubernetes-client.version>
     <jmh.version>1.37</jmh.version>
+    <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
+    <spring-ai.version>2.0.2</spring-ai.version>
     <pekko.version>1.7.1</pekko.version>
     <shedlock.version>7.10.1</shedlock.version>
     <axe-core.version>4.11.1</axe-core.version>
@@ -342,7 +345,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>test-support/java/**/*.java</include>
+              <include>test-support/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>

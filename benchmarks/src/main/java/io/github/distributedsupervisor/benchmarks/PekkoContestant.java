@@ -76,7 +76,7 @@ final class PekkoContestant implements Contestant {
                 .withFallback(ConfigFactory.load());
         system = ActorSystem.create(Behaviors.empty(), "benchmark", config);
         sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(ECHO, context -> echo()));
+        sharding.init(Entity.of(ECHO, context -> echo())); if (!remembers) { PekkoQuotes.host(system); }
     }
 
     private static Behavior<Request> echo() {
@@ -117,4 +117,6 @@ final class PekkoContestant implements Contestant {
     public void start(List<String> names) throws InterruptedException {
         Rounds.all(names.size(), STARTS_IN_FLIGHT, i -> ask(names.get((int) i), i));
     }
+
+@Override public QuoteSource quotes() { return new PekkoQuotes(system); }
 }

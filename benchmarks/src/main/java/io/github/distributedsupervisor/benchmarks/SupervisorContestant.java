@@ -28,7 +28,7 @@ final class SupervisorContestant implements Contestant {
         return new SupervisorContestant(
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
-                        .childType(EchoChild.class)
+                        .childType(EchoChild.class).childType(QuotesChild.class)
                         .quorum(quorum)
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
@@ -75,4 +75,6 @@ final class SupervisorContestant implements Contestant {
                         .map(name -> ChildSpec.of(EchoChild.class).name(name))
                         .toList());
     }
+
+@Override public QuoteSource quotes() { return QuotesChild.startElsewhere(supervisor); }
 }

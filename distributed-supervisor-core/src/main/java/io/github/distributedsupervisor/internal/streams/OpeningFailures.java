@@ -18,9 +18,12 @@ final class OpeningFailures {
 
     private OpeningFailures() {}
 
+/** An earlier version gives the same answer after the child has left it. A lost reply makes the channel search again. */
+static Reply forChannel(Reply reply) { return reply instanceof Reply.Invalid invalid && invalid.message().startsWith(UNKNOWN_KIND) ? new Reply.Lost(invalid.message()) : reply; }
+
     static Throwable of(Throwable failure, String stream, boolean shutsDown) {
         String why = FailureText.messageOf(failure);
-        if (failure instanceof InvalidMessageException && why.contains(UNKNOWN_KIND)) {
+        if (failure instanceof OutcomeUnknownException && why.contains(UNKNOWN_KIND)) {
             return Frames.exception(
                     Reason.UNSUPPORTED,
                     stream,

@@ -154,10 +154,10 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
 
     @Override
     public void onNext(Object element) {
-        if (demand.get() == Demand.ENDED) {
-            return;
-        }
-        encode(element);
+        if (demand.get() != Demand.ENDED) { encode(element); }
+if (stream.hasEnded()) {
+cancelSource(); // at once, because a subscriber without demand holds up a shared publisher
+stream.flush(); return; }
         quietTicks.lazySet(0);
         demand.compareAndSet(Demand.REQUESTED, Demand.NONE);
         if (Thread.currentThread().equals(reading)) {
@@ -165,8 +165,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         }
         asynchronous = true;
         // what the child pushes cannot wait for one subscriber: the publisher would drop it, or hold up the others
-        boolean continues = stream.hasRoom() || (work().isOwnThread() && !stream.hasEnded());
-        if (continues) {
+        if (stream.hasRoom() || work().isOwnThread()) {
             request();
         }
         stream.flush();

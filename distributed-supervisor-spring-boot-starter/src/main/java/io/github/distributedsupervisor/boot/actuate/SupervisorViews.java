@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.actuate;
 
+import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
@@ -67,10 +68,10 @@ public final class SupervisorViews {
                 String name, SupervisorOperations operations, ChildOrder.Sorted found, List<HistoryEvent> events) {
             SupervisorOverview overview = operations.overview();
             ChildPage page = found.page();
-            List<HostingNode> nodes = new ArrayList<>();
+            List<HostingNode> nodes = new ArrayList<>(); Map<String, OpenStreams> streams = operations.streams();
             overview.nodes()
                     .forEach((node, children) -> nodes.add(
-                            HostingNode.of(node, children, overview.load().get(node))));
+                            HostingNode.of(node, children, overview.load().get(node), streams.get(node.id()))));
             Map<String, Long> types = new TreeMap<>();
             overview.children()
                     .byType()
@@ -124,18 +125,21 @@ public final class SupervisorViews {
      * @param children how many children it hosts; -1 when it did not answer
      * @param load how busy its process keeps the processors, from 0 to 1; null when it is not known
      * @param version the version of its application, or null
+     * @param streams its open streams; null when they are not known
      */
-    public record HostingNode(
+public record HostingNode(
             String id,
             String name,
             String address,
             boolean local,
             boolean draining,
             long children,
-            @Nullable Double load,
-            @Nullable String version) {
+            @Nullable Double load, @Nullable String version, @Nullable OpenStreams streams) {
 
-        static HostingNode of(SupervisorNode node, long children, @Nullable Double load) {
+/** Without the number of streams. */
+public HostingNode(String id, String name, String address, boolean local, boolean draining, long children, @Nullable Double load, @Nullable String version) { this(id, name, address, local, draining, children, load, version, null); }
+
+        static HostingNode of(SupervisorNode node, long children, @Nullable Double load, @Nullable OpenStreams streams) {
             return new HostingNode(
                     node.id(),
                     node.name(),
@@ -144,7 +148,7 @@ public final class SupervisorViews {
                     node.draining(),
                     children,
                     load,
-                    node.version());
+                    node.version(), streams);
         }
     }
 

@@ -49,6 +49,8 @@ export function showStatuses({ statuses }) {
   );
 }
 
+const streams = (count) => `${count.toLocaleString('en')} ${count === 1 ? 'stream' : 'streams'}`;
+
 export function showNodes({ nodes, role }, onAsk, onChange) {
   const most = Math.max(1, ...nodes.map((node) => node.children));
   sync(
@@ -72,6 +74,8 @@ export function showNodes({ nodes, role }, onAsk, onChange) {
       write(detail, [
         node.children < 0 ? 'does not answer' : children(node.children),
         node.draining && 'takes no children',
+        node.streams?.served > 0 && `serves ${streams(node.streams.served)}`,
+        node.streams?.read > 0 && `reads ${streams(node.streams.read)}`,
         node.load !== null && `${Math.round(100 * node.load)} % CPU`,
         node.version && `version ${node.version}`,
       ].filter(Boolean).join(' · '));

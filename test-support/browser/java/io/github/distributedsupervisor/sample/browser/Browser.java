@@ -26,10 +26,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Controls a Chromium without a window, through the WebDriver protocol. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
     static final String TAB = "\uE004";
-    static final String ENTER = "\uE007";
+    public static final String ENTER = "\uE007";
     static final String ESCAPE = "\uE00C";
 
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
@@ -70,7 +70,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Starts a browser. When none is installed, skips the test, or fails if {@code CI=true} is set. */
-    static Browser start() throws IOException {
+    public static Browser start() throws IOException {
         String chromium = find("chromium", "chromium-browser", "google-chrome");
         String chromedriver = find("chromedriver");
         if (chromium == null || chromedriver == null) {
@@ -101,17 +101,17 @@ final class Browser implements AutoCloseable {
         throw new IOException("chromedriver did not start");
     }
 
-    void open(String address) {
+    public void open(String address) {
         send("POST", session + "/url", Map.of("url", address));
     }
 
     /** Runs the body of a function in the page and returns its result, also that of a promise. */
-    JsonNode run(String script, Object... arguments) {
+    public JsonNode run(String script, Object... arguments) {
         return send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(arguments)));
     }
 
     /** Presses keys one after the other, wherever the focus is. */
-    void press(String keys) {
+    public void press(String keys) {
         List<Map<String, String>> actions = keys.codePoints()
                 .mapToObj(Character::toString)
                 .flatMap(key ->

@@ -1,0 +1,34 @@
+package io.github.distributedsupervisor.boot.streams;
+
+import reactor.core.publisher.Flux;
+import io.github.distributedsupervisor.Cast;
+import java.util.NoSuchElementException;
+import io.github.distributedsupervisor.Unconfirmed;
+import io.github.distributedsupervisor.Cancellable;
+import reactor.core.publisher.Mono;
+import java.util.concurrent.CompletableFuture;
+/** A child that does what its test tells it. */
+interface Stage {
+
+    Flux<Object> stream(String script);
+
+    @Unconfirmed
+    Flux<Object> unconfirmed(String script);
+
+    Flux<Object> declaring(String script) throws NoSuchElementException;
+
+    Mono<Object> mono(String script);
+
+    @Cancellable
+    Mono<Object> cancellableMono(String script);
+
+    @Cancellable
+    CompletableFuture<Object> cancellableFuture(String script);
+
+    void run(String script);
+
+    @Cast
+    void runLater(String script);
+
+    int count();
+}
