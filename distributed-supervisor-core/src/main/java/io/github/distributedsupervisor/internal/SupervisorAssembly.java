@@ -238,7 +238,7 @@ public final class SupervisorAssembly {
                 types,
                 // a node that has left needs no lease to ask the coordinators
                 () -> guard.isCutOff() && !Objects.requireNonNull(runtime.get()).hasLeft(),
-                child -> Objects.requireNonNull(supervisor.get()).wake(child));
+                (child, creates) -> Objects.requireNonNull(supervisor.get()).wake(child, creates));
         Channels channels = new Channels(
                 directory::self,
                 whereabouts,

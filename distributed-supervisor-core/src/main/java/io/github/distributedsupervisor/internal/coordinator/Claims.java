@@ -91,6 +91,11 @@ public final class Claims {
 
     /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
     void remove(ChildRecord record) {
+        if (record.phase() == Phase.PASSIVE
+                && context.settings().behaviour().applyDeclarations()
+                && types.postponesExpiry(record.spec())) {
+            return; // its spec is about to be updated
+        }
         Records.Condition condition = clearance(record);
         if (condition != null && host.hasNothingOf(record.name())) {
             if (record.hostedBy(directory.self())) {
