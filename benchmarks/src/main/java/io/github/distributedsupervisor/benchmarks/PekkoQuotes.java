@@ -1,5 +1,15 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import java.util.function.Function;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.ActorRef;
+import java.util.stream.IntStream;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.stream.SourceRef;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.javadsl.Source;

@@ -1,5 +1,10 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.List;
 /** An endless stream of quotes from another process, and calls to the object that makes it. */
 interface QuoteSource {
 

@@ -1,5 +1,16 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.Child;
+import java.util.function.Supplier;
+import io.github.distributedsupervisor.SupervisedChild;
+import reactor.adapter.JdkFlowAdapter;
+import reactor.core.publisher.Flux;
+import java.util.function.Consumer;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import java.util.concurrent.Flow;
 /** Streams quotes without end, and returns each message to its sender. */
 @SupervisedChild("quotes") public class QuotesChild implements Child, Supplier<Flow.Publisher<Quote>> {
 

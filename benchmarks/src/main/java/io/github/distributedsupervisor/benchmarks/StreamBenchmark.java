@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.util.List;
+import java.io.IOException;
 /** Compares a stream between two processes with Pekko's {@code SourceRef}, and measures calls beside it. */
 public final class StreamBenchmark {
 

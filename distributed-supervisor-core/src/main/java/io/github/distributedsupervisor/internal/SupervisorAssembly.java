@@ -193,7 +193,7 @@ public final class SupervisorAssembly {
                 ClusterStreams.threads(name, plan.classLoader()),
                 time,
                 space,
-                20_000));
+                settings.maxStreams()));
         transport.receivesThrough(streams);
         ProcessServices services = new ProcessServices(
                 watch.hold(threads.children()),

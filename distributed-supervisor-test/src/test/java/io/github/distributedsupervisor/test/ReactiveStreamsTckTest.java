@@ -1,5 +1,20 @@
 package io.github.distributedsupervisor.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import io.github.distributedsupervisor.ChildSpec;
+import java.util.Comparator;
+import java.lang.reflect.Method;
+import org.junit.jupiter.api.Tag;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.Flow;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import io.github.distributedsupervisor.Child;
+import java.util.stream.Stream;
+import io.github.distributedsupervisor.SupervisedChild;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.reactivestreams.tck.TestEnvironment;
 import org.reactivestreams.tck.flow.FlowPublisherVerification;
 import org.junit.jupiter.api.DynamicTest;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.streams;
 
+import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;

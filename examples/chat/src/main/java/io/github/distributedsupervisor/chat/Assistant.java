@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.chat;
 
+import reactor.adapter.JdkFlowAdapter;
+import java.util.concurrent.Flow;
+import java.util.List;
+import reactor.core.publisher.Flux;
 import org.springframework.ai.chat.model.ChatModel;
 import org.springframework.ai.chat.model.ChatResponse;
 import org.springframework.ai.chat.model.Generation;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.chat;
 
+import io.github.distributedsupervisor.Unconfirmed;
+import reactor.core.publisher.Flux;
 /** A conversation of people and an assistant. */
 interface Room {
 

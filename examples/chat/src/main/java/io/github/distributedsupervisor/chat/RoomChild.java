@@ -1,5 +1,18 @@
 package io.github.distributedsupervisor.chat;
 
+import io.github.distributedsupervisor.Stateful;
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import io.github.distributedsupervisor.SupervisedChild;
+import reactor.core.publisher.Sinks;
+import reactor.core.publisher.Flux;
+import org.slf4j.LoggerFactory;
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Consumption;
+import java.util.Objects;
+import io.github.distributedsupervisor.ChildContext;
+import java.util.List;
 /** A room runs once in the cluster. It is durable, so a line that anybody has seen survives the death of its node. */
 @Durable @SupervisedChild(value = "room", onDemand = true)
 class RoomChild implements Room, Child, Stateful<RoomChild.State> {

@@ -1,5 +1,16 @@
 package io.github.distributedsupervisor.chat;
 
+import org.springframework.web.bind.annotation.PathVariable;
+import java.time.Duration;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import java.util.List;
+import reactor.core.publisher.Mono;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Flux;
+import io.github.distributedsupervisor.exception.StreamEndedException;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.scheduler.Schedulers;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestBody;

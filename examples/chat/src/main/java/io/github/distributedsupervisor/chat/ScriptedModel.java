@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.chat;
 
+import java.time.Duration;
+import java.util.List;
+import reactor.core.publisher.Flux;
 import org.springframework.ai.chat.model.ChatModel;
 import org.springframework.ai.chat.model.ChatResponse;
 import org.springframework.ai.chat.model.Generation;

@@ -1,5 +1,14 @@
 package io.github.distributedsupervisor.chat;
 
+import org.junit.jupiter.api.Test;
+import static org.awaitility.Awaitility.await;
+import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.time.Duration;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import java.util.List;
 import io.github.distributedsupervisor.sample.browser.Browser;
 import tools.jackson.databind.JsonNode;
 

@@ -1,5 +1,17 @@
 package io.github.distributedsupervisor.chat;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.net.http.HttpClient;
+import java.io.File;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import static org.awaitility.Awaitility.await;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.ServerSocket;
+import java.io.IOException;
 /** A process of the application, in the database mode. It keeps its port when it starts again. */
 final class ChatNode implements AutoCloseable {
 

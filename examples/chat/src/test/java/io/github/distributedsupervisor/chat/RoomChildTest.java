@@ -1,5 +1,14 @@
 package io.github.distributedsupervisor.chat;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import reactor.core.publisher.Sinks;
+import reactor.core.publisher.Flux;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import io.github.distributedsupervisor.test.ChildProbe;
+import java.util.List;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeEach;
 import org.springframework.ai.chat.model.ChatModel;
 import org.springframework.ai.chat.model.ChatResponse;
 import org.springframework.ai.chat.model.Generation;
