@@ -27,7 +27,8 @@ public final class MeasuredNode {
 
     private final Contestant contestant;
     private final Map<Boolean, LongFunction<CompletionStage<?>>> calls = new HashMap<>();
-    private int started; private @Nullable QuoteSource quotes;
+    private int started;
+    private @Nullable QuoteSource quotes;
     private @Nullable CalledNames called;
 
     /** What a process runs. */
@@ -47,8 +48,8 @@ public final class MeasuredNode {
         AWAIT_NODES,
         /** Answers calls per second, and the median and p99 of single calls in microseconds. 1 is remote, 0 local. */
         CALL,
-/** Answers what {@link QuoteSource#measure} returns. */
-STREAM,
+        /** Answers what {@link QuoteSource#measure} returns. */
+        STREAM,
         /** Starts this many more objects, and answers the starts per second. */
         START,
         /** Answers how many children run in this process. */
@@ -98,7 +99,11 @@ STREAM,
                 contestant.awaitNodes(number);
                 yield new double[0];
             }
-            case CALL -> call(number == 1); case STREAM -> { quotes = quotes == null ? contestant.quotes() : quotes; yield quotes.measure(); }
+            case CALL -> call(number == 1);
+            case STREAM -> {
+                quotes = quotes == null ? contestant.quotes() : quotes;
+                yield quotes.measure();
+            }
             case START -> new double[] {start(number)};
             case RUNNING -> new double[] {EchoChild.RUNNING.get()};
             case HEAP -> new double[] {(double) Rounds.heap()};

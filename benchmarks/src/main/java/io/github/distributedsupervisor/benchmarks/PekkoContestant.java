@@ -76,7 +76,10 @@ final class PekkoContestant implements Contestant {
                 .withFallback(ConfigFactory.load());
         system = ActorSystem.create(Behaviors.empty(), "benchmark", config);
         sharding = ClusterSharding.get(system);
-        sharding.init(Entity.of(ECHO, context -> echo())); if (!remembers) { PekkoQuotes.host(system); }
+        sharding.init(Entity.of(ECHO, context -> echo()));
+        if (!remembers) {
+            PekkoQuotes.host(system);
+        }
     }
 
     private static Behavior<Request> echo() {
@@ -118,5 +121,8 @@ final class PekkoContestant implements Contestant {
         Rounds.all(names.size(), STARTS_IN_FLIGHT, i -> ask(names.get((int) i), i));
     }
 
-@Override public QuoteSource quotes() { return new PekkoQuotes(system); }
+    @Override
+    public QuoteSource quotes() {
+        return new PekkoQuotes(system);
+    }
 }

@@ -28,7 +28,8 @@ final class SupervisorContestant implements Contestant {
         return new SupervisorContestant(
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
-                        .childType(EchoChild.class).childType(QuotesChild.class)
+                        .childType(EchoChild.class)
+                        .childType(QuotesChild.class)
                         .quorum(quorum)
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
@@ -76,5 +77,8 @@ final class SupervisorContestant implements Contestant {
                         .toList());
     }
 
-@Override public QuoteSource quotes() { return QuotesChild.startElsewhere(supervisor); }
+    @Override
+    public QuoteSource quotes() {
+        return QuotesChild.startElsewhere(supervisor);
+    }
 }

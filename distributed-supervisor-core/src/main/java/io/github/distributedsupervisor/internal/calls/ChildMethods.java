@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds and calls the methods of a child that callers may use: those of the interfaces that its class implements,
@@ -27,6 +29,7 @@ public final class ChildMethods {
             for (Class<?> each = type; each != null; each = each.getSuperclass()) {
                 collect(each, methods);
             }
+            warnOfMisplacedAnnotations(type, methods);
             return new ChildMethods(type, methods);
         }
     };
@@ -49,6 +52,22 @@ public final class ChildMethods {
 
     public static ChildMethods of(Class<?> type) {
         return CACHE.get(type);
+    }
+
+    /** The caller decides whether a call can be cancelled, and it knows only the interface. */
+    private static void warnOfMisplacedAnnotations(Class<?> type, Map<String, Method> callable) {
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            for (Method method : each.getMethods()) {
+                Method declared =
+                        method.isAnnotationPresent(Cancellable.class) ? callable.get(signatureOf(method)) : null;
+                if (declared != null
+                        && method.getDeclaringClass() == each
+                        && !declared.isAnnotationPresent(Cancellable.class)) {
+                    LoggerFactory.getLogger(ChildMethods.class)
+                            .warn("@Cancellable has no effect on {}; put it on {}", method, declared);
+                }
+            }
+        }
     }
 
     private static void collect(Class<?> type, Map<String, Method> methods) {

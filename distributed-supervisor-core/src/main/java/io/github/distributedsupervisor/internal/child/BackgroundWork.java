@@ -258,6 +258,12 @@ public final class BackgroundWork {
         return instance.process().isOwnThread();
     }
 
+    /** The number of the step that the child's thread is in; 0 when it runs none. */
+    public int runningStep() {
+        ChildProcess process = instance.process();
+        return process.delaysStop() && !process.awaitsAnswer() ? process.stepNumber() : 0;
+    }
+
     public boolean messageWaits() {
         return instance.process().mailbox().hasNext();
     }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Hosting implements Invoker {
 
     private static final int HOLD_UP_TICKS = 5;
+    private static final Reply HOLDS_UP = Frames.interruption(
+            Reason.TOO_SLOW, "its full buffer holds up the child or other subscribers of the same source");
 
     final Places open;
     private final StreamMemory memory;
@@ -43,13 +45,23 @@ final class Hosting implements Invoker {
     /** Notes a message before it enters the mailbox, so that it can be cancelled there. Returns who gets its reply. */
     Consumer<Reply> arrived(Envelope envelope, long id, Consumer<Reply> replyTo) {
         Key key = new Key(envelope.sender(), id);
-        Served one =
-                envelope.kind() == Envelope.Kind.SUBSCRIBE ? new ServedStream(this, key, memory) : new ServedCall();
-        served.put(key, one);
+        if (envelope.kind() != Envelope.Kind.SUBSCRIBE) {
+            return callArrived(key, replyTo);
+        }
+        Served stream = new ServedStream(this, key, memory);
+        served.put(key, stream);
         return reply -> {
-            if (one instanceof ServedCall || !(reply instanceof Reply.Answer)) {
-                end(key, one);
+            if (!(reply instanceof Reply.Answer)) {
+                end(key, stream);
             }
+            replyTo.accept(reply);
+        };
+    }
+
+    private Consumer<Reply> callArrived(Key key, Consumer<Reply> replyTo) {
+        served.compute(key, (same, known) -> (known instanceof ServedCall call ? call : new ServedCall()).arrived());
+        return reply -> {
+            served.computeIfPresent(key, (same, known) -> known instanceof ServedCall call ? call.replied() : known);
             replyTo.accept(reply);
         };
     }
@@ -108,17 +120,23 @@ final class Hosting implements Invoker {
 
     /**
      * A shared publisher on another thread may go at the pace of its slowest subscriber. The sign of that is a full
-     * buffer, while another stream of the same method waits in vain.
+     * buffer, while another stream of the same method waits in vain, or while the child does not return from a method.
      */
     private static void endThoseThatHoldUpOthers(List<ServedStream> streams) {
         Set<Source.Origin> starving = new HashSet<>();
         Map<ServedStream, Source.Origin> stalled = new HashMap<>();
         for (ServedStream stream : streams) {
             Source source = stream.source();
-            if (source == null || source.tick() < HOLD_UP_TICKS) {
+            if (source == null) {
                 continue;
             }
-            if (source.isWaitedFor()) {
+            boolean childWaits = source.tickOfChild() >= HOLD_UP_TICKS;
+            if (source.tick() < HOLD_UP_TICKS) {
+                continue;
+            }
+            if (childWaits) {
+                stream.abort(HOLDS_UP);
+            } else if (source.isWaitedFor()) {
                 starving.add(source.origin());
             } else if (stream.isStalled()) {
                 stalled.put(stream, source.origin());
@@ -126,8 +144,7 @@ final class Hosting implements Invoker {
         }
         stalled.forEach((stream, origin) -> {
             if (starving.contains(origin)) {
-                stream.abort(Frames.interruption(
-                        Reason.TOO_SLOW, "the subscriber takes no elements, and others wait for the same source"));
+                stream.abort(HOLDS_UP);
             }
         });
     }

@@ -1,14 +1,13 @@
 package io.github.distributedsupervisor.internal.streams;
 
-import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
-import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.child.Reply;
 
 /** Gives a subscriber one type of exception for all that a later subscription may get past. */
 final class OpeningFailures {
@@ -19,8 +18,12 @@ final class OpeningFailures {
 
     private OpeningFailures() {}
 
-/** An earlier version gives the same answer after the child has left it. A lost reply makes the channel search again. */
-static Reply forChannel(Reply reply) { return reply instanceof Reply.Invalid invalid && invalid.message().startsWith(UNKNOWN_KIND) ? new Reply.Lost(invalid.message()) : reply; }
+    /** An earlier version gives the same answer after the child has left it. A lost reply makes the channel search again. */
+    static Reply forChannel(Reply reply) {
+        return reply instanceof Reply.Invalid invalid && invalid.message().startsWith(UNKNOWN_KIND)
+                ? new Reply.Lost(invalid.message())
+                : reply;
+    }
 
     static Throwable of(Throwable failure, String stream, boolean shutsDown) {
         String why = FailureText.messageOf(failure);

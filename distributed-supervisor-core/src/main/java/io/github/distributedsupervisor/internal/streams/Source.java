@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Flow;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,8 +43,19 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private final AtomicInteger quietTicks = new AtomicInteger();
     /** The child's thread, while it reads this source. */
     private volatile @Nullable Thread reading;
-    /** Whether an element has come by itself instead of during a request. */
-    private volatile boolean asynchronous;
+
+    private volatile Arrival arrival = Arrival.ON_REQUEST;
+    /** The step in which the child's thread was at the last tick, and since how many ticks. */
+    private int busyStep;
+
+    private int busyTicks;
+
+    /** How the last element has come. */
+    private enum Arrival {
+        ON_REQUEST,
+        PUSHED_BY_CHILD,
+        FROM_OTHER_THREAD
+    }
 
     /** The streams of one method of one instance, which may share a publisher. */
     record Origin(BackgroundWork work, String signature) {}
@@ -130,14 +142,44 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     /** Has the publisher cancelled if the stream has ended, or read if there is room. Runs no code of the application. */
     void followBuffer() {
         if (stream.hasEnded()) {
+            boolean blocks = mayBlockTheChild();
             if (demand.getAndSet(Demand.ENDED) != Demand.ENDED) {
                 work().cancel(this);
+            }
+            if (blocks) {
+                besideTheChild(this::cancelSource);
             }
         } else if (demand.get() == Demand.NONE
                 && subscription.get() != null
                 && stream.hasRoom()
                 && submitted.compareAndSet(false, true)) {
-            work().submit(this::readMore);
+            if (mayBlockTheChild()) {
+                besideTheChild(() -> {
+                    submitted.set(false);
+                    request();
+                });
+            } else {
+                work().submit(this::readMore);
+            }
+        }
+    }
+
+    /** The child's thread may wait for the demand of such a publisher, as in {@code SubmissionPublisher.submit}. */
+    private boolean mayBlockTheChild() {
+        return arrival == Arrival.FROM_OTHER_THREAD && demand.get() == Demand.NONE;
+    }
+
+    private void besideTheChild(Runnable action) {
+        try {
+            work().services().executor().execute(() -> {
+                try {
+                    action.run();
+                } catch (RuntimeException e) {
+                    fail(e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // the supervisor is closed, which ends the stream
         }
     }
 
@@ -154,18 +196,24 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
 
     @Override
     public void onNext(Object element) {
-        if (demand.get() != Demand.ENDED) { encode(element); }
-if (stream.hasEnded()) {
-cancelSource(); // at once, because a subscriber without demand holds up a shared publisher
-stream.flush(); return; }
+        if (demand.get() != Demand.ENDED) {
+            encode(element);
+        }
+        if (stream.hasEnded()) {
+            cancelSource(); // at once, because a subscriber without demand holds up a shared publisher
+            stream.flush();
+            return;
+        }
         quietTicks.lazySet(0);
         demand.compareAndSet(Demand.REQUESTED, Demand.NONE);
         if (Thread.currentThread().equals(reading)) {
+            arrival = Arrival.ON_REQUEST;
             return;
         }
-        asynchronous = true;
+        boolean pushed = work().isOwnThread();
+        arrival = pushed ? Arrival.PUSHED_BY_CHILD : Arrival.FROM_OTHER_THREAD;
         // what the child pushes cannot wait for one subscriber: the publisher would drop it, or hold up the others
-        if (stream.hasRoom() || work().isOwnThread()) {
+        if (stream.hasRoom() || pushed) {
             request();
         }
         stream.flush();
@@ -221,7 +269,15 @@ stream.flush(); return; }
 
     /** Counts a tick, and returns for how many the publisher has sent nothing. Always 0 if it cannot be a shared one. */
     int tick() {
-        return asynchronous || isWaitedFor() ? quietTicks.incrementAndGet() : 0;
+        return arrival != Arrival.ON_REQUEST || isWaitedFor() ? quietTicks.incrementAndGet() : 0;
+    }
+
+    /** Counts a tick, and returns for how many the child has stayed in one method while this source lacked demand. */
+    int tickOfChild() {
+        int step = mayBlockTheChild() ? work().runningStep() : 0;
+        busyTicks = step != 0 && step == busyStep ? busyTicks + 1 : 0;
+        busyStep = step;
+        return busyTicks;
     }
 
     boolean isWaitedFor() {

@@ -22,8 +22,13 @@ enum SupervisorMeter {
             "state"),
     MAILBOX_SIZE(
             "mailbox.size", Kind.GAUGE, "Messages that wait for children of this node.", SupervisorMeter.CHILD_TYPE),
-    STREAMS_OPEN("streams.open", Kind.GAUGE, "Streams that the children of this node serve (side=served), and that its subscribers read (side=read).", "side"),
-STREAMS_BUFFERED("streams.buffered", Kind.GAUGE, "Bytes of the elements of streams that wait on this node."), NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
+    STREAMS_OPEN(
+            "streams.open",
+            Kind.GAUGE,
+            "Streams that the children of this node serve (side=served), and that its subscribers read (side=read).",
+            "side"),
+    STREAMS_BUFFERED("streams.buffered", Kind.GAUGE, "Bytes of the elements of streams that wait on this node."),
+    NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
     ROLE(
             "role",
             Kind.GAUGE,

@@ -87,9 +87,16 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 SupervisorMeter.ROLE.gauge(registry, supervisor, each -> has(each, kind) ? 1 : 0, name, role);
             }
         }
-        SupervisorMeter.STREAMS_OPEN.gauge(registry, supervisor, each -> each.operations().localStreams().served(), name, "served");
-SupervisorMeter.STREAMS_OPEN.gauge(registry, supervisor, each -> each.operations().localStreams().read(), name, "read");
-SupervisorMeter.STREAMS_BUFFERED.gauge(registry, supervisor, each -> (double) each.operations().localStreams().bufferedBytes(), name); SupervisorMeter.STORE_UNSAVED.gauge(
+        SupervisorMeter.STREAMS_OPEN.gauge(
+                registry, supervisor, each -> each.operations().localStreams().served(), name, "served");
+        SupervisorMeter.STREAMS_OPEN.gauge(
+                registry, supervisor, each -> each.operations().localStreams().read(), name, "read");
+        SupervisorMeter.STREAMS_BUFFERED.gauge(
+                registry,
+                supervisor,
+                each -> (double) each.operations().localStreams().bufferedBytes(),
+                name);
+        SupervisorMeter.STORE_UNSAVED.gauge(
                 registry, recent, report -> report.get().store().unsaved(), name);
         SupervisorMeter.RECORDS_UNCONVERTED.gauge(
                 registry, supervisor, each -> each.operations().unconvertedRecords(), name);

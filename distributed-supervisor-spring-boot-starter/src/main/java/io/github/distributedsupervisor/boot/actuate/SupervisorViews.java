@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.actuate;
 
-import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
@@ -12,6 +11,7 @@ import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
@@ -68,7 +68,8 @@ public final class SupervisorViews {
                 String name, SupervisorOperations operations, ChildOrder.Sorted found, List<HistoryEvent> events) {
             SupervisorOverview overview = operations.overview();
             ChildPage page = found.page();
-            List<HostingNode> nodes = new ArrayList<>(); Map<String, OpenStreams> streams = operations.streams();
+            List<HostingNode> nodes = new ArrayList<>();
+            Map<String, OpenStreams> streams = operations.streams();
             overview.nodes()
                     .forEach((node, children) -> nodes.add(
                             HostingNode.of(node, children, overview.load().get(node), streams.get(node.id()))));
@@ -127,19 +128,32 @@ public final class SupervisorViews {
      * @param version the version of its application, or null
      * @param streams its open streams; null when they are not known
      */
-public record HostingNode(
+    public record HostingNode(
             String id,
             String name,
             String address,
             boolean local,
             boolean draining,
             long children,
-            @Nullable Double load, @Nullable String version, @Nullable OpenStreams streams) {
+            @Nullable Double load,
+            @Nullable String version,
+            @Nullable OpenStreams streams) {
 
-/** Without the number of streams. */
-public HostingNode(String id, String name, String address, boolean local, boolean draining, long children, @Nullable Double load, @Nullable String version) { this(id, name, address, local, draining, children, load, version, null); }
+        /** Without the number of streams. */
+        public HostingNode(
+                String id,
+                String name,
+                String address,
+                boolean local,
+                boolean draining,
+                long children,
+                @Nullable Double load,
+                @Nullable String version) {
+            this(id, name, address, local, draining, children, load, version, null);
+        }
 
-        static HostingNode of(SupervisorNode node, long children, @Nullable Double load, @Nullable OpenStreams streams) {
+        static HostingNode of(
+                SupervisorNode node, long children, @Nullable Double load, @Nullable OpenStreams streams) {
             return new HostingNode(
                     node.id(),
                     node.name(),
@@ -148,7 +162,8 @@ public HostingNode(String id, String name, String address, boolean local, boolea
                     node.draining(),
                     children,
                     load,
-                    node.version(), streams);
+                    node.version(),
+                    streams);
         }
     }
 

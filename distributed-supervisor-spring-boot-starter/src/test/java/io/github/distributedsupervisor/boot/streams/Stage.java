@@ -1,12 +1,13 @@
 package io.github.distributedsupervisor.boot.streams;
 
-import reactor.core.publisher.Flux;
-import io.github.distributedsupervisor.Cast;
-import java.util.NoSuchElementException;
-import io.github.distributedsupervisor.Unconfirmed;
 import io.github.distributedsupervisor.Cancellable;
-import reactor.core.publisher.Mono;
+import io.github.distributedsupervisor.Cast;
+import io.github.distributedsupervisor.Unconfirmed;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** A child that does what its test tells it. */
 interface Stage {
 

@@ -2,15 +2,15 @@ package io.github.distributedsupervisor.boot.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
-import io.github.distributedsupervisor.test.SupervisorCluster;
-import java.util.List;
-import java.util.function.Consumer;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.core.ConditionFactory;
 
 /** Two nodes in the database mode. Children start on node 0, so node 1 reads their streams over the network. */
@@ -20,20 +20,27 @@ final class Theatre implements AutoCloseable {
     String name = "";
     private int started;
 
-    Theatre() { this(builder -> {}); }
-
-    Theatre(Consumer<DistributedSupervisorBuilder> settings) {
-        cluster = SupervisorCluster.builder().nodes(2).childTypes(List.of(StageChild.class, StageChild.Saved.class)).database(Duration.ofMinutes(2))
-            .configurer(new ClusterConfigurer() {
-                @Override public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
-                    settings.accept(supervisor.callTimeout(Duration.ofMinutes(1)));
-                }
-            }).start();
+    Theatre() {
+        cluster = SupervisorCluster.builder()
+                .nodes(2)
+                .childTypes(List.of(StageChild.class, StageChild.Saved.class))
+                .database(Duration.ofMinutes(2))
+                .configurer(new ClusterConfigurer() {
+                    @Override
+                    public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
+                        supervisor.callTimeout(Duration.ofMinutes(1));
+                    }
+                })
+                .start();
     }
 
-    static ConditionFactory soon() { return await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5)); }
+    static ConditionFactory soon() {
+        return await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+    }
 
-    Stage start(int from) { return start(from, ChildSpec.of(StageChild.class)); }
+    Stage start(int from) {
+        return start(from, ChildSpec.of(StageChild.class));
+    }
 
     Stage start(int from, ChildSpec spec) {
         name = "stage-" + started++;
@@ -41,15 +48,26 @@ final class Theatre implements AutoCloseable {
         return from(from);
     }
 
-    Stage from(int node) { return cluster.supervisor(node).child(name, Stage.class); }
-
-    SupervisorOperations operations(int node) { return cluster.supervisor(node).operations(); }
-
-    void move() { assertThat(operations(0).move(name, operations(1).local().node())).isTrue(); }
-
-    void awaitNothingLeft() {
-        soon().untilAsserted(() -> assertThat(cluster.nodes()).extracting(node -> node.supervisor().operations().localStreams()).containsOnly(OpenStreams.NONE));
+    Stage from(int node) {
+        return cluster.supervisor(node).child(name, Stage.class);
     }
 
-    @Override public void close() { cluster.close(); }
+    SupervisorOperations operations(int node) {
+        return cluster.supervisor(node).operations();
+    }
+
+    void move() {
+        assertThat(operations(0).move(name, operations(1).local().node())).isTrue();
+    }
+
+    void awaitNothingLeft() {
+        soon().untilAsserted(() -> assertThat(cluster.nodes())
+                .extracting(node -> node.supervisor().operations().localStreams())
+                .containsOnly(OpenStreams.NONE));
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
 }

@@ -1,14 +1,15 @@
 package io.github.distributedsupervisor.boot.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import reactor.core.publisher.Flux;
-import java.util.List;
+
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
-import reactor.core.publisher.BaseSubscriber;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.reactivestreams.Subscription;
+import reactor.core.publisher.BaseSubscriber;
+import reactor.core.publisher.Flux;
 
 /** A subscriber that keeps what it gets. */
 final class Viewer extends BaseSubscriber<Object> {
@@ -18,19 +19,37 @@ final class Viewer extends BaseSubscriber<Object> {
     volatile boolean complete;
     private final long first;
 
-    private Viewer(long first) { this.first = first; }
+    private Viewer(long first) {
+        this.first = first;
+    }
 
-    static Viewer of(Flux<?> stream) { return of(stream, Long.MAX_VALUE); }
+    static Viewer of(Flux<?> stream) {
+        return of(stream, Long.MAX_VALUE);
+    }
 
-    static Viewer of(Flux<?> stream, long demand) { return stream.subscribeWith(new Viewer(demand)); }
+    static Viewer of(Flux<?> stream, long demand) {
+        return stream.subscribeWith(new Viewer(demand));
+    }
 
-    @Override protected void hookOnSubscribe(Subscription subscription) { request(first); }
+    @Override
+    protected void hookOnSubscribe(Subscription subscription) {
+        request(first);
+    }
 
-    @Override protected void hookOnNext(Object element) { seen.add(element); }
+    @Override
+    protected void hookOnNext(Object element) {
+        seen.add(element);
+    }
 
-    @Override protected void hookOnError(Throwable thrown) { failure = thrown; }
+    @Override
+    protected void hookOnError(Throwable thrown) {
+        failure = thrown;
+    }
 
-    @Override protected void hookOnComplete() { complete = true; }
+    @Override
+    protected void hookOnComplete() {
+        complete = true;
+    }
 
     void awaitElements(int count) {
         Theatre.soon().until(() -> seen.size() >= count || failure != null);

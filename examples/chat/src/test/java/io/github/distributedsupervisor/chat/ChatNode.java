@@ -1,54 +1,92 @@
 package io.github.distributedsupervisor.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.http.HttpRequest;
-import java.nio.file.Path;
-import java.net.http.HttpClient;
+import static org.awaitility.Awaitility.await;
+
 import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import static org.awaitility.Awaitility.await;
-import java.net.InetAddress;
-import java.net.URI;
-import java.net.ServerSocket;
-import java.io.IOException;
+import java.nio.file.Path;
+
 /** A process of the application, in the database mode. It keeps its port when it starts again. */
 final class ChatNode implements AutoCloseable {
 
-private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-private final int port = freePort();
-private Process process;
+    private final int port = freePort();
+    private Process process;
 
-ChatNode() throws IOException {}
+    ChatNode() throws IOException {}
 
-private static int freePort() throws IOException { try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) { return free.getLocalPort(); } }
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
+    }
 
-String address() { return "http://127.0.0.1:" + port; }
+    String address() {
+        return "http://127.0.0.1:" + port;
+    }
 
-void start() throws IOException {
- process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-jar", "target/chat.jar", "--server.port=" + port, "--distributed-supervisor.cluster.port=" + freePort(), "--spring.profiles.active=database", "--spring.datasource.username=postgres", "--spring.datasource.url=" + System.getProperty("postgresql.url"))
-  .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(new File("target/node-" + port + ".log"))).start();
- await().until(() -> say("other", "ready"));
-}
+    void start() throws IOException {
+        process = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-Xmx256m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-jar",
+                        "target/chat.jar",
+                        "--server.port=" + port,
+                        "--distributed-supervisor.cluster.port=" + freePort(),
+                        "--spring.profiles.active=database",
+                        "--spring.datasource.username=postgres",
+                        "--spring.datasource.url=" + System.getProperty("postgresql.url"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(new File("target/node-" + port + ".log")))
+                .start();
+        await().until(() -> say("other", "ready"));
+    }
 
-/** Returns whether the room has confirmed the line. */
-boolean say(String room, String text) { return post("/rooms/" + room + "/lines", "{\"author\":\"test\",\"text\":\"" + text + "\"}"); }
+    /** Returns whether the room has confirmed the line. */
+    boolean say(String room, String text) {
+        return post("/rooms/" + room + "/lines", "{\"author\":\"test\",\"text\":\"" + text + "\"}");
+    }
 
-void takeLobby() { await().until(() -> post("/supervisor/data/child?name=room:lobby&action=move&node=node-" + port, "")); }
+    void takeLobby() {
+        await().until(() -> post("/supervisor/data/child?name=room:lobby&action=move&node=node-" + port, ""));
+    }
 
-private boolean post(String path, String json) {
- HttpRequest request = HttpRequest.newBuilder(URI.create(address() + path)).headers("Content-Type", "application/json", "X-Supervisor-Console", "1").POST(HttpRequest.BodyPublishers.ofString(json)).build();
- return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding()).handle((response, failure) -> failure == null && response.statusCode() == 200).join();
-}
+    private boolean post(String path, String json) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address() + path))
+                .headers("Content-Type", "application/json", "X-Supervisor-Console", "1")
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .handle((response, failure) -> failure == null && response.statusCode() == 200)
+                .join();
+    }
 
-void stop() throws IOException {
- process.destroy();
- await().until(() -> !process.isAlive());
- assertThat(Files.readString(Path.of("target/node-" + port + ".log"))).doesNotContain("Graceful shutdown aborted");
-}
+    void stop() throws IOException {
+        process.destroy();
+        await().until(() -> !process.isAlive());
+        assertThat(Files.readString(Path.of("target/node-" + port + ".log")))
+                .doesNotContain("Graceful shutdown aborted");
+    }
 
-void kill() { process.destroyForcibly().onExit().join(); }
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
 
-@Override public void close() { if (process != null) { kill(); } }
+    @Override
+    public void close() {
+        if (process != null) {
+            kill();
+        }
+    }
 }
