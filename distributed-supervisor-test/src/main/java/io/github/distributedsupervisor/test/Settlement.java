@@ -5,11 +5,13 @@ import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import io.github.distributedsupervisor.test.internal.witness.Life;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -183,7 +185,7 @@ final class Settlement {
                                 .needed()) {
             return lives.stream().findFirst().map(life -> "a child runs although there are too few nodes: " + life);
         }
-        Map<String, ChildInfo> records = takingPart.get(0).supervisor().children();
+        Map<String, ChildInfo> records = recordsOf(takingPart);
         for (ChildInfo info : records.values()) {
             Optional<String> found = wrong(info, side, lives);
             if (found.isPresent()) {
@@ -194,6 +196,24 @@ final class Settlement {
                 .filter(life -> !records.containsKey(life.name()))
                 .findFirst()
                 .map(life -> "child '" + life.name() + "' has no record, but lives: " + life);
+    }
+
+    /** If the rows own the children, only those that are awake are known without the database. */
+    private Map<String, ChildInfo> recordsOf(List<ClusterNode> active) {
+        ClusterNode asked = active.stream()
+                .filter(node -> reachesDatabase.test(node.index()))
+                .findFirst()
+                .orElse(active.get(0));
+        try {
+            return asked.supervisor().children();
+        } catch (SupervisorException e) {
+            if (reachesDatabase.test(asked.index())) {
+                throw e;
+            }
+            Map<String, ChildInfo> hosted = new HashMap<>();
+            active.forEach(node -> hosted.putAll(node.supervisor().localChildren()));
+            return hosted;
+        }
     }
 
     private Optional<String> wrong(ChildInfo info, List<ClusterNode> side, List<Life> lives) {

@@ -20,6 +20,9 @@ final class FormatAgreement {
     /** Keeps version 0.2 out, which ignores {@link #SETTING}. */
     static final String ENTITIES = "entities";
 
+    /** The same for a cluster whose rows own the children. */
+    static final String RECORDS = "cluster.records";
+
     /** What this node announces. Format 8 has receipts and escaped ids, and the values of format 7. */
     static final int NEWEST = 8;
 
@@ -64,8 +67,12 @@ final class FormatAgreement {
         return other.format() < Announcement.FORMAT && other.state() != NodeState.ABSENT;
     }
 
-    String addTo(String settings) {
-        return settings + (reached ? LINE : "") + (usesEntities ? ENTITIES_LINE : "");
+    /** @param rowsOwn whether the list of nodes has its mark */
+    String addTo(String settings, boolean rowsOwn) {
+        return settings
+                + (reached ? LINE : "")
+                + (usesEntities ? ENTITIES_LINE : "")
+                + (rowsOwn ? RECORDS + "=database (versions before 0.3 cannot join this cluster)\n" : "");
     }
 
     /** Names a node that does not read format 8. If there is none, returns null, and keeps such nodes out from now on. */

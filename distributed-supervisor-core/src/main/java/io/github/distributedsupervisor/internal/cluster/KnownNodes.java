@@ -127,7 +127,11 @@ final class KnownNodes {
                 identity.nameOf(local),
                 current,
                 count,
-                format.addTo(settings),
+                format.addTo(
+                        settings,
+                        Optional.ofNullable(guard.standing())
+                                .filter(own -> own.row().marked())
+                                .isPresent()),
                 version,
                 guard.electorate(),
                 types,

@@ -65,7 +65,10 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         Map<String, String> there = parse(settingsText);
         Set<String> all = new TreeSet<>(settings.keySet());
         all.addAll(there.keySet());
-        all.removeAll(Set.of(FormatAgreement.SETTING, FormatAgreement.ENTITIES)); // meant for earlier versions
+        all.removeAll(Set.of(
+                FormatAgreement.SETTING,
+                FormatAgreement.ENTITIES,
+                FormatAgreement.RECORDS)); // meant for earlier versions
         return all.stream()
                 .map(setting -> new Difference(
                         setting, settings.getOrDefault(setting, NONE), there.getOrDefault(setting, NONE)))

@@ -52,6 +52,10 @@ public final class NodeWatch implements ChildWatch {
 
     @Override
     public InstanceMaker watch(String name, long incarnation, InstanceMaker maker) {
+        ChildFactory factory = maker.factory();
+        if (factory != null && factory.actsOnlyInRuns()) {
+            log.mayOverlapWhileApart(name);
+        }
         Map<Child, Integer> lives = Collections.synchronizedMap(new IdentityHashMap<>());
         return new InstanceMaker() {
             @Override
