@@ -41,6 +41,7 @@ final class WaitsAndQueues {
     /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
     static final DescribedPredicate<JavaClass> QUEUES = listed(
             "QUEUES",
+            "Batches", // one read, take or question for each open request, for 12 s at most
             "BackgroundWork", // one step for each stream and each publisher that a child consumes
             "Consuming", // 32 elements
             "ElementBuffer", // 16,384 elements or 4 MB for each stream, half of mailbox.max-memory for all

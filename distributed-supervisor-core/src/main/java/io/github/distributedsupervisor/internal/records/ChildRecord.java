@@ -422,7 +422,7 @@ public record ChildRecord(
         return numbered(newRevision, changeId, incarnation);
     }
 
-    ChildRecord numbered(long newRevision, UUID newChangeId, long newIncarnation) {
+    public ChildRecord numbered(long newRevision, UUID newChangeId, long newIncarnation) {
         return new ChildRecord(
                 spec,
                 newRevision,
@@ -438,7 +438,7 @@ public record ChildRecord(
                 changedAt);
     }
 
-    private ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
+    ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
         return new ChildRecord(
                 spec,
                 revision,
