@@ -77,6 +77,9 @@ final class PekkoContestant implements Contestant {
         system = ActorSystem.create(Behaviors.empty(), "benchmark", config);
         sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(ECHO, context -> echo()));
+        if (!remembers) {
+            PekkoQuotes.host(system);
+        }
     }
 
     private static Behavior<Request> echo() {
@@ -116,5 +119,10 @@ final class PekkoContestant implements Contestant {
     @Override
     public void start(List<String> names) throws InterruptedException {
         Rounds.all(names.size(), STARTS_IN_FLIGHT, i -> ask(names.get((int) i), i));
+    }
+
+    @Override
+    public QuoteSource quotes() {
+        return new PekkoQuotes(system);
     }
 }

@@ -29,6 +29,7 @@ final class SupervisorContestant implements Contestant {
                 hazelcast,
                 DistributedSupervisor.builder(hazelcast)
                         .childType(EchoChild.class)
+                        .childType(QuotesChild.class)
                         .quorum(quorum)
                         .startTimeout(Duration.ofMinutes(3))
                         .build());
@@ -74,5 +75,10 @@ final class SupervisorContestant implements Contestant {
                 names.stream()
                         .map(name -> ChildSpec.of(EchoChild.class).name(name))
                         .toList());
+    }
+
+    @Override
+    public QuoteSource quotes() {
+        return QuotesChild.startElsewhere(supervisor);
     }
 }
