@@ -50,7 +50,7 @@
     <jmh.version>1.37</jmh.version>
     <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
     <spring-ai.version>2.0.2</spring-ai.version>
-    <pekko.version>1.7.1</pekko.version>
+    <pekko.version>1.7.0</pekko.version>
     <shedlock.version>7.10.1</shedlock.version>
     <axe-core.version>4.11.1</axe-core.version>
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -14,7 +15,7 @@ final class HostProcess {
 
     private static final String HOST = "host";
     private static final String RUNNING = "running ";
-    private static final long LONGEST_MINUTES = 30;
+    private static final long LONGEST_MINUTES = 90;
 
     private final Process process;
 
@@ -38,7 +39,12 @@ final class HostProcess {
         return new ProcessBuilder(command);
     }
 
-    /** Whether these are the arguments of such a process. */
+    /** Takes the options like {@code -Dname=value} that a script has appended to the arguments. */
+ static void takeProperties(String[] arguments) {
+ Stream.of(arguments).filter(each -> each.startsWith("-D")).map(each -> each.substring(2).split("=", 2)).forEach(pair -> System.setProperty(pair[0], pair[1]));
+ }
+
+ /** Whether these are the arguments of such a process. */
     static boolean is(String[] arguments) {
         return arguments.length > 0 && arguments[0].equals(HOST);
     }

@@ -14,13 +14,15 @@ import java.util.List;
 final class MeasuredCluster implements AutoCloseable {
 
     private final String classPath;
-    private final Kind kind;
+    private final Enum<?> kind;
     private final int size;
+private final List<String> options;
     private final int port = Loopback.freePort();
     private final List<Process> nodes = new ArrayList<>();
 
-    /** Starts the processes, and waits until they form a cluster. */
-    MeasuredCluster(String classPath, Kind kind, int size) throws IOException {
+    /** Starts the processes, and waits until they form a cluster. The class around the kind is their program. */
+    MeasuredCluster(String classPath, Enum<?> kind, int size, String... options) throws IOException {
+this.options = List.of(options);
         this.classPath = classPath;
         this.kind = kind;
         this.size = size;
@@ -44,9 +46,10 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     private Process launch(boolean first) throws IOException {
-        ProcessBuilder builder = HostProcess.java(classPath, MeasuredNode.class, kind.name(), Integer.toString(size));
+        ProcessBuilder builder = HostProcess.java(classPath, kind.getDeclaringClass().getEnclosingClass(), kind.name(), Integer.toString(size));
         builder.command().addAll(1, Loopback.options(port, first));
-        String url = System.getProperty(StarterApplication.URL);
+        builder.command().addAll(1, options);
+String url = System.getProperty(StarterApplication.URL);
         if (url != null) {
             builder.command().add(1, "-D" + StarterApplication.URL + "=" + url);
         }
@@ -54,13 +57,13 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** Asks the first process. */
-    double[] ask(Command command, int number) throws IOException {
+    double[] ask(Enum<?> command, int number) throws IOException {
         send(nodes.get(0), command, number);
         return read(nodes.get(0));
     }
 
     /** Asks all processes at the same time. */
-    List<double[]> askAll(Command command, int number) throws IOException {
+    List<double[]> askAll(Enum<?> command, int number) throws IOException {
         for (Process node : nodes) {
             send(node, command, number);
         }
@@ -72,11 +75,11 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** The sum of the answers of all processes. */
-    double sum(Command command) throws IOException {
+    double sum(Enum<?> command) throws IOException {
         return askAll(command, 0).stream().mapToDouble(answer -> answer[0]).sum();
     }
 
-    private static void send(Process node, Command command, int number) throws IOException {
+    private static void send(Process node, Enum<?> command, int number) throws IOException {
         BufferedWriter input = node.outputWriter(StandardCharsets.UTF_8);
         input.write(command + " " + number + "\n");
         input.flush();

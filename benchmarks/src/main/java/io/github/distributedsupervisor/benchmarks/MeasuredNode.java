@@ -70,11 +70,17 @@ public final class MeasuredNode {
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
         MeasuredNode node = new MeasuredNode(create(Kind.valueOf(arguments[0]), Integer.parseInt(arguments[1])));
-        System.out.println(ANSWER);
+        serve((command, number) -> node.answer(Command.valueOf(command), number));
+ }
+
+ interface Answers { double[] to(String command, int number) throws Exception; }
+
+ static void serve(Answers answers) throws Exception {
+ System.out.println(ANSWER);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", 2);
-            double[] answer = node.answer(Command.valueOf(words[0]), Integer.parseInt(words[1]));
+            double[] answer = answers.to(words[0], Integer.parseInt(words[1]));
             System.out.println(ANSWER
                     + Arrays.stream(answer).mapToObj(number -> " " + number).collect(Collectors.joining()));
         }

@@ -29,7 +29,7 @@ final class PekkoContestant implements Contestant {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final EntityTypeKey<Request> ECHO = EntityTypeKey.create(Request.class, "echo");
 
-    private final ActorSystem<Void> system;
+    final ActorSystem<Void> system;
     private final ClusterSharding sharding;
 
     /** Marks the classes that Jackson serializes. */
@@ -45,7 +45,9 @@ final class PekkoContestant implements Contestant {
      * @param remembers whether an entity starts again after the loss of its node, as a child does. Like a supervisor
      *     without a store, Pekko then keeps the names in the memory of several nodes and writes nothing to a disk
      */
-    PekkoContestant(int nodes, boolean remembers) {
+    PekkoContestant(int nodes, boolean remembers) { this(nodes, remembers, ConfigFactory.empty()); }
+
+PekkoContestant(int nodes, boolean remembers, Config more) {
         Config config = ConfigFactory.parseString("""
                 pekko {
                   loglevel = OFF
@@ -74,7 +76,7 @@ final class PekkoContestant implements Contestant {
                                 Integer.getInteger("pekko.shards", 10 * nodes),
                                 remembers))
                 .withFallback(ConfigFactory.load());
-        system = ActorSystem.create(Behaviors.empty(), "benchmark", config);
+        system = ActorSystem.create(Behaviors.empty(), "benchmark", more.withFallback(config));
         sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(ECHO, context -> echo()));
         if (!remembers) {

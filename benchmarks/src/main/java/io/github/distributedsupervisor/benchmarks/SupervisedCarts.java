@@ -1,0 +1,58 @@
+package io.github.distributedsupervisor.benchmarks;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import com.hazelcast.core.HazelcastInstance;
+import org.springframework.jdbc.core.JdbcTemplate;
+import java.util.concurrent.CompletionStage;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+/** Carts in the production set-up: the starter with the database mode, and rows that own the children. */
+final class SupervisedCarts implements Carts {
+
+    final ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+            .properties(
+                    "spring.main.banner-mode=off",
+                    "logging.level.root=off",
+                    "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
+                    "spring.datasource.username=postgres",
+                    "distributed-supervisor.defaults=v0.3",
+                    "distributed-supervisor.call-timeout=1m",
+                    "distributed-supervisor.cluster.type=database",
+                    "distributed-supervisor.cluster.records=database",
+                    "distributed-supervisor.cluster.name=${carts.cluster:carts}",
+                    "distributed-supervisor.store.type=jdbc",
+                    "distributed-supervisor.store.initialize-schema=always")
+            .run();
+
+    final DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    /** All names have the same length, so that SQL can copy a record. */
+    static String name(int cart) {
+        return "cart:" + (100_000_000 + cart);
+    }
+
+    /** For statements beside the nodes. */
+    static JdbcTemplate database() {
+        return new JdbcTemplate(new DriverManagerDataSource(System.getProperty(StarterApplication.URL), "postgres", ""));
+    }
+
+    @Override
+    public void awaitNodes(int nodes) throws InterruptedException {
+        new SupervisorContestant(context.getBean(HazelcastInstance.class), supervisor).awaitNodes(nodes);
+    }
+
+    @Override
+    public CompletionStage<Long> add(int cart) {
+        return supervisor.callAsync(name(cart), "add");
+    }
+
+    @Override
+    public long addAndWait(int cart) {
+        return supervisor.<Long>call(name(cart), "add");
+    }
+}
