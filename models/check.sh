@@ -1,0 +1,59 @@
+#!/bin/bash
+# Checks the models in this folder. Needs spin and gcc. Fails when a result is not the expected one.
+set -eu
+models=$(realpath "$(dirname "$0")")
+work=$(mktemp -d)
+trap 'rm -r "$work"' EXIT
+cd "$work"
+wrong=0
+
+check() {
+  local expected=$1 result=incomplete
+  shift
+  spin -o2 "${@/#/-D}" -a model.pml
+  gcc -O0 -w -DSAFETY -DNOREDUCE -DMEMLIM=3000 -o pan pan.c
+  ./pan -m300000 -w23 -n > out || true
+  if grep -q 'assertion violated' out; then
+    result=fails
+  elif grep -q 'errors: 0' out && ! grep -qE 'too small|not completed' out; then
+    result=holds
+  fi
+  echo "$result: $* ($(awk '/states, stored/ {print $1}' out) states) $(grep -o 'violated [^ ]*' out || true)"
+  [ "$result" = "$expected" ] || wrong=1
+}
+
+cp "$models/early-takeover.pml" model.pml
+check holds N=2
+check holds N=3 SILENCE=1
+check fails N=2 NO_REST               # a standby does not add the rest of the tolerance
+check fails N=2 NO_REMAINDER          # a later change does not pass on what is left of the wait
+check fails SILENCE=1 STANDBY_FORGETS # only the next standby does not
+
+cp "$models/durable-children.pml" model.pml
+check holds STEPS=3
+check holds ASLEEP
+check holds UPDATE
+check holds UPDATE ASLEEP
+check holds NO_LEASE
+check holds JOB
+
+check fails RELEASE_BEFORE_STOP       # a fenced host releases a child that still runs
+check fails UPDATE COVERS_IS_AHEAD    # higher numbers are enough for an entry to count
+check fails UPDATE ASLEEP NO_PAUSE    # a node that is ready for the mark goes on taking
+check fails BLIND_TAKE                # a take does not demand the revision that it has read
+check fails NO_TERM                   # nor the term in which the old host was gone
+check fails LATE_RESULT               # a child starts although the lease has lapsed during its take
+check fails NO_LEAP                   # a take adds only one to the revision
+check fails OLD_ORDER STEPS=4         # a higher incarnation wins, whatever its revision
+check fails REVISION_ONLY STEPS=4     # a higher revision wins, whatever its incarnation
+check fails NEWER_IS_SAVED            # a save that finds a later row counts as confirmed
+check fails SAVE_INSERTS              # a save creates a missing row
+check fails TRUST_MAP                 # a take uses an entry that is older than the row
+check fails MAP_WITHOUT_ROW           # or one that has no row
+check fails EVICT_UNSAVED             # an entry leaves the map before the row has it
+check fails JOB RUN_UNSAVED           # a run begins before the row announces it
+check fails UPDATE MARK_BESIDE_OLD    # the list is marked while it has an old node
+check fails UPDATE OLD_RETURNS        # an old node is listed after that
+check fails UPDATE ASLEEP MARK_UNSAVED       # the list is marked before all changes are saved
+check fails UPDATE ASLEEP MARK_WHILE_WAITING # or while a dropped node has a lease
+exit $wrong
