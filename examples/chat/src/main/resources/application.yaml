@@ -26,4 +26,4 @@ spring:
 
 distributed-supervisor:
   store: {type: jdbc, initialize-schema: always}
-  cluster.type: database
+  cluster: {type: database, records: database}

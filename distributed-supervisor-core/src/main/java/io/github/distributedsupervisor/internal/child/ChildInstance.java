@@ -317,6 +317,7 @@ final class ChildInstance {
     void end() {
         Termination ending = termination();
         if (ending != null) {
+            background.stop(StopReason.TERMINATED); // its last elements wait for the record, like its last answers
             ending.record(durable, services.permit().getAsBoolean());
         }
         stop(ownReason(), true);

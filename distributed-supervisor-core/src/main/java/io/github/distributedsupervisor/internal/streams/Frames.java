@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The answers to a {@link Signal}. The first byte of a frame says what follows. A source fails as a call does. */
+@SuppressWarnings("ByteBufferBackingArray") // each buffer is allocated or wrapped here
 final class Frames {
 
     private static final byte ELEMENTS = 0;

@@ -54,6 +54,7 @@ final class ServedCall implements Served {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the child awaits it
     public @Nullable Object invoke(Envelope envelope, Object call, Child child, BackgroundWork work) throws Throwable {
         Object result = Invoker.PLAIN.invoke(envelope, call, child, work);
         if (!(result instanceof CompletionStage<?> stage)) {

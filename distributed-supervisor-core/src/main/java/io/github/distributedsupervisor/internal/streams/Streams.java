@@ -65,6 +65,8 @@ public final class Streams {
     }
 
     /**
+     * The dependencies of the streams.
+     *
      * @param subscribers calls the subscribers, which may block
      * @param space the memory for the messages of this node
      * @param limit how many streams the node may serve, and how many it may read

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import java.time.Duration;
@@ -14,17 +15,25 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Streams while nodes and the database fail. */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class StreamFaultsTest {
 
     private static final String COUNTS = script(child -> child.counts.asFlux());
     private static final String ENDLESS = script(child -> Flux.generate(sink -> sink.next(child.increment())));
 
-    private final Theatre theatre = new Theatre();
+    private final Theatre theatre;
+
+    StreamFaultsTest(boolean recordsInDatabase) {
+        theatre = new Theatre(recordsInDatabase);
+    }
 
     @AfterEach
     void stop() {
@@ -124,5 +133,15 @@ class StreamFaultsTest {
 
         Viewer.of(stage.stream(COUNTS)).awaitEnd(Reason.CLOSED);
         theatre.awaitNothingLeft();
+    }
+
+    @Test
+    void subscriptionWakesASleepingChild() {
+        Stage stage = theatre.start(1, ChildSpec.of(StageChild.Saved.class).passivateAfter(Duration.ofMillis(200)));
+        stage.run(script(StageChild::increment));
+        await().until(() ->
+                theatre.cluster.supervisor().whereis(theatre.name).orElseThrow().status() == ChildStatus.PASSIVE);
+
+        assertThat(stage.stream(ENDLESS).blockFirst()).isEqualTo(2);
     }
 }

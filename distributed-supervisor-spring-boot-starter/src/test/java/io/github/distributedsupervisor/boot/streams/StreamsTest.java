@@ -19,15 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +31,6 @@ import reactor.adapter.JdkFlowAdapter;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
 /** Streams and cancellations, each from the child's own node (0) and from another one (1). */
 class StreamsTest {
@@ -184,52 +179,6 @@ class StreamsTest {
         soon().until(() -> cancelled.get() == 2);
     }
 
-    @Tag("slow")
-    @ParameterizedTest
-    @ValueSource(strings = {"best effort", "all or nothing", "buffer", "replay"})
-    void slowReaderOfASinkFailsAlone(String kind) {
-        Sinks.Many<Object> sink = switch (kind) {
-            case "best effort" -> Sinks.many().multicast().directBestEffort();
-            case "all or nothing" -> Sinks.many().multicast().directAllOrNothing();
-            case "buffer" -> Sinks.many().multicast().onBackpressureBuffer();
-            default -> Sinks.many().replay().limit(10);
-        };
-        Stage stage = theatre.start(1);
-        Flux<Object> shared = stage.stream(script(child -> sink.asFlux()));
-        Viewer slow = Viewer.of(shared, 1);
-        Viewer fast = Viewer.of(shared);
-
-        for (int sent = 5_000; sent <= 20_000; sent += 5_000) {
-            stage.run(script(child -> Flux.range(0, 5_000).subscribe(each -> sink.tryEmitNext(child.increment()))));
-            fast.awaitElements(sent);
-        }
-
-        slow.awaitEnd(Reason.TOO_SLOW);
-        assertThat(List.copyOf(fast.seen))
-                .isEqualTo(Flux.range(1, 20_000).collectList().block());
-        assertThat(fast.failure).isNull();
-    }
-
-    @Tag("slow")
-    @Test
-    void slowReaderOfAPublisherOnAnotherThreadFailsAlone() {
-        Stage stage = theatre.start(1);
-        try (SubmissionPublisher<Integer> publisher = new SubmissionPublisher<>()) {
-            Flux<Object> shared = stage.stream(script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher)));
-            Viewer slow = Viewer.of(shared, 1);
-            Viewer fast = Viewer.of(shared);
-            Viewer paused = Viewer.of(stage.stream(script(child -> Flux.range(0, 2_000))), 1);
-            stage.count();
-
-            new Thread(() -> IntStream.range(0, 3_000).forEach(publisher::submit)).start();
-
-            fast.awaitElements(3_000);
-            slow.awaitEnd(Reason.TOO_SLOW);
-            paused.requestUnbounded();
-            paused.awaitElements(2_000);
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void durableChildEmitsNothingThatItsCrashTakesBack(int node) {
@@ -343,22 +292,6 @@ class StreamsTest {
                 .containsExactlyInAnyOrder(new OpenStreams(1, 0, 0), new OpenStreams(0, 1, 0));
     }
 
-    @Tag("slow")
-    @Test
-    void childThatWaitsForItsPublisherIsNeverStuck() {
-        Stage stage = theatre.start(1);
-        SubmissionPublisher<Integer> publisher = new SubmissionPublisher<>();
-        Flux<Object> shared = stage.stream(script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher)));
-        String burst = script(child -> Flux.range(0, 5_000).subscribe(publisher::submit));
-        Viewer viewer = Viewer.of(shared, 5_000);
-
-        stage.run(burst);
-        viewer.awaitElements(5_000);
-        stage.run(burst);
-
-        viewer.awaitEnd(Reason.TOO_SLOW);
-    }
-
     @Test
     void durableChildThatTerminatesItselfSaysGoodbye() {
         Stage stage = theatre.start(1, ChildSpec.of(StageChild.Saved.class));
@@ -371,18 +304,5 @@ class StreamsTest {
 
         viewer.awaitEnd(Reason.TERMINATED);
         assertThat(viewer.seen).containsExactly(1);
-    }
-
-    @Test
-    void subscribersThatBlockHoldUpNoOther() {
-        Flux<Object> numbers = theatre.start(1).stream(script(child -> Flux.range(0, 1_000)));
-        Semaphore gate = new Semaphore(0);
-        for (int i = 0; i < 20; i++) {
-            numbers.next().subscribe(first -> gate.acquireUninterruptibly());
-        }
-
-        soon().until(() -> gate.getQueueLength() == 20);
-        Viewer.of(numbers).awaitElements(1_000);
-        gate.release(20);
     }
 }

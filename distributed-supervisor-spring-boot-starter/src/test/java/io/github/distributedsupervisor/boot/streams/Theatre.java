@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.SupervisorCluster;
+import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
@@ -21,7 +22,11 @@ final class Theatre implements AutoCloseable {
     private int started;
 
     Theatre() {
-        cluster = SupervisorCluster.builder()
+        this(true);
+    }
+
+    Theatre(boolean recordsInDatabase) {
+        SupervisorClusterBuilder builder = SupervisorCluster.builder()
                 .nodes(2)
                 .childTypes(List.of(StageChild.class, StageChild.Saved.class))
                 .database(Duration.ofMinutes(2))
@@ -30,8 +35,8 @@ final class Theatre implements AutoCloseable {
                     public void supervisor(DistributedSupervisorBuilder supervisor, int node) {
                         supervisor.callTimeout(Duration.ofMinutes(1));
                     }
-                })
-                .start();
+                });
+        cluster = (recordsInDatabase ? builder.recordsInDatabase() : builder).start();
     }
 
     static ConditionFactory soon() {

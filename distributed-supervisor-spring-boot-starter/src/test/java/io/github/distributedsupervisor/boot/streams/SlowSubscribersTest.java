@@ -1,0 +1,103 @@
+package io.github.distributedsupervisor.boot.streams;
+
+import static io.github.distributedsupervisor.boot.streams.StageChild.script;
+import static io.github.distributedsupervisor.boot.streams.Theatre.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SubmissionPublisher;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.adapter.JdkFlowAdapter;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+
+/** A slow subscriber holds up neither the others nor the child. */
+@Tag("slow")
+class SlowSubscribersTest {
+
+    private final Theatre theatre = new Theatre();
+
+    @AfterEach
+    void stop() {
+        theatre.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"best effort", "all or nothing", "buffer", "replay"})
+    void slowReaderOfASinkFailsAlone(String kind) {
+        Sinks.Many<Object> sink = switch (kind) {
+            case "best effort" -> Sinks.many().multicast().directBestEffort();
+            case "all or nothing" -> Sinks.many().multicast().directAllOrNothing();
+            case "buffer" -> Sinks.many().multicast().onBackpressureBuffer();
+            default -> Sinks.many().replay().limit(10);
+        };
+        Stage stage = theatre.start(1);
+        Flux<Object> shared = stage.stream(script(child -> sink.asFlux()));
+        Viewer slow = Viewer.of(shared, 1);
+        Viewer fast = Viewer.of(shared);
+
+        for (int sent = 5_000; sent <= 20_000; sent += 5_000) {
+            stage.run(script(child -> Flux.range(0, 5_000).subscribe(each -> sink.tryEmitNext(child.increment()))));
+            fast.awaitElements(sent);
+        }
+
+        slow.awaitEnd(Reason.TOO_SLOW);
+        assertThat(List.copyOf(fast.seen))
+                .isEqualTo(Flux.range(1, 20_000).collectList().block());
+        assertThat(fast.failure).isNull();
+    }
+
+    @Test
+    void slowReaderOfAPublisherOnAnotherThreadFailsAlone() {
+        Stage stage = theatre.start(1);
+        try (SubmissionPublisher<Integer> publisher = new SubmissionPublisher<>()) {
+            Flux<Object> shared = stage.stream(script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher)));
+            Viewer slow = Viewer.of(shared, 1);
+            Viewer fast = Viewer.of(shared);
+            Viewer paused = Viewer.of(stage.stream(script(child -> Flux.range(0, 2_000))), 1);
+            stage.count();
+
+            new Thread(() -> IntStream.range(0, 3_000).forEach(publisher::submit)).start();
+
+            fast.awaitElements(3_000);
+            slow.awaitEnd(Reason.TOO_SLOW);
+            paused.requestUnbounded();
+            paused.awaitElements(2_000);
+        }
+    }
+
+    @Test
+    void childThatWaitsForItsPublisherIsNeverStuck() {
+        Stage stage = theatre.start(1);
+        SubmissionPublisher<Integer> publisher = new SubmissionPublisher<>();
+        Flux<Object> shared = stage.stream(script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher)));
+        String burst = script(child -> Flux.range(0, 5_000).subscribe(publisher::submit));
+        Viewer viewer = Viewer.of(shared, 5_000);
+
+        stage.run(burst);
+        viewer.awaitElements(5_000);
+        stage.run(burst);
+
+        viewer.awaitEnd(Reason.TOO_SLOW);
+    }
+
+    @Test
+    void subscribersThatBlockHoldUpNoOther() {
+        Flux<Object> numbers = theatre.start(1).stream(script(child -> Flux.range(0, 1_000)));
+        Semaphore gate = new Semaphore(0);
+        for (int i = 0; i < 20; i++) {
+            numbers.next().subscribe(first -> gate.acquireUninterruptibly());
+        }
+
+        soon().until(() -> gate.getQueueLength() == 20);
+        Viewer.of(numbers).awaitElements(1_000);
+        gate.release(20);
+    }
+}
