@@ -6,14 +6,17 @@ import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 /**
  * Gives a running child its name, timers, reminders and checkpoints. Each instance of a child has its own context,
  * which is valid until the instance has stopped. Timers run like messages: one at a time, and never while the child
  * handles a message.
  *
- * <p>Call {@link #checkpoint}, {@link #remind} and {@link #cancelReminder} only from the child's own methods and
- * timers. All other methods may be called on any thread.
+ * <p>Call {@link #checkpoint}, {@code consume}, {@link #remind} and {@link #cancelReminder} only from the child's own
+ * methods and timers. All other methods may be called on any thread.
  */
 public interface ChildContext {
 
@@ -23,6 +26,15 @@ public interface ChildContext {
      * @return the name
      */
     String name();
+
+    /**
+     * The id of this entity, as it was given to {@link DistributedSupervisor#entity}.
+     *
+     * @return the text after the first colon of the name; the whole name if it has none
+     */
+    default String id() {
+        return EntityName.idOf(name());
+    }
 
     /**
      * The incarnation of this instance, a number that is greater than that of every earlier instance of the name. Send
@@ -84,6 +96,40 @@ public interface ChildContext {
      * @return the timer
      */
     Timer scheduleAtFixedRate(Duration initialDelay, Duration period, Runnable action);
+
+    /**
+     * Subscribes to a publisher, and hands its signals to this child as if each were a message. The handlers can change
+     * the state, and the child answers calls in between. At most 32 elements are requested ahead. The subscription keeps
+     * the child awake, and is cancelled when this instance stops. An exception from a handler is a crash.
+     *
+     * @param source for a {@code Flux}, use Reactor's {@code JdkFlowAdapter}
+     * @param onNext gets each element
+     * @param onError gets the failure of the source
+     * @param onComplete runs after the last element
+     * @param <T> the type of the elements
+     * @return cancels the subscription
+     * @throws IllegalStateException when this is not called on the child's own thread
+     */
+    default <T> Consumption consume(
+            Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a publisher");
+    }
+
+    /**
+     * Hands the result of a future to this child as if it were a message. The future keeps the child awake, and is
+     * cancelled when this instance stops. An exception from a handler is a crash.
+     *
+     * @param source for a {@code Mono}, use its {@code toFuture()}
+     * @param onResult gets the result, also if that is null
+     * @param onError gets the failure of the future
+     * @param <T> the type of the result
+     * @return cancels the future
+     * @throws IllegalStateException when this is not called on the child's own thread
+     */
+    default <T> Consumption consume(
+            CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot consume a future");
+    }
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to
@@ -149,6 +195,15 @@ public interface ChildContext {
      * restarted.
      */
     void stop();
+
+    /**
+     * Ends this child for good after the current message, whatever its restart policy. Its state and its reminders are
+     * deleted, and its name is free. The answer to the current call leaves when the cluster has saved the end. Messages
+     * that wait behind it go to a new child if the type starts on demand. A crash in the same message cancels the request.
+     */
+    default void terminate() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot terminate its child");
+    }
 
     /**
      * Stops this child after the current message. This counts as a crash.

@@ -15,21 +15,19 @@ import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
-import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.ValueRules;
-import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.decisions.Placement;
-import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.DueRuns;
 import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
@@ -38,9 +36,7 @@ import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.MapRecords;
-import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -49,19 +45,18 @@ import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
-import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,37 +122,17 @@ public final class SupervisorAssembly {
             listeners.add(recorder);
         }
         EventDispatcher events = new EventDispatcher(listeners, threads.named("listener"));
-        Lease lease = new Lease(settings.lease(), time.clock(), hazelcast.getLifecycleService()::isRunning);
+
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
                 new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store() != null),
                 threads.control(),
                 threads.timer(),
                 closed::get);
-        Function<ChildStore, StoreSync> syncWith = store -> new StoreSync(
-                registry,
-                new StoreSync.Setup(
-                        store,
-                        threads.store(),
-                        threads.timer(),
-                        time,
-                        problem -> events.dispatch(listener -> listener.storeWentBack(problem))));
-        StoreSync sync;
-        Authority guard;
-        if (plan.store() instanceof ClusterDatabase database) {
-            GroupGuard.Setup setup = GroupGuard.Setup.of(
-                    database,
-                    NodeIdentity.addressOf(hazelcast.getCluster().getLocalMember()),
-                    syncWith,
-                    role -> events.dispatch(listener -> listener.roleChanged(role)));
-            sync = setup.sync();
-            GroupRules rules = new GroupRules();
-            guard = new GroupGuard(setup, rules, new ListChanges(rules), time, lease);
-        } else {
-            sync = plan.store() == null ? null : syncWith.apply(plan.store());
-            guard = Authority.of(settings.quorum(), time, lease);
-        }
-        Records records = new MapRecords(registry, sync, threads.control());
+        Ownership ownership = Ownership.of(plan, registry, threads, time, events);
+        Authority guard = ownership.guard();
+        Records records = ownership.records();
+        HeapWarning.watch(registry, records, threads);
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
         AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
         if (settings.quorum().isOn()) {
@@ -185,6 +160,15 @@ public final class SupervisorAssembly {
         watch.attach(threads.control());
         watch.attach(threads.timer());
         Observing observing = plan.observer() == null ? null : new Observing(name, plan.observer());
+        SharedSpace space = new SharedSpace(settings.messageMemory());
+        Streams streams = new Streams(new Streams.Parts(
+                new ClusterStreams(directory, transport, threads.timer()),
+                codec,
+                ClusterStreams.threads(name, plan.classLoader()),
+                time,
+                space,
+                settings.maxStreams()));
+        transport.receivesThrough(streams);
         ProcessServices services = new ProcessServices(
                 watch.hold(threads.children()),
                 threads.timer(),
@@ -198,7 +182,8 @@ public final class SupervisorAssembly {
                 name,
                 observing,
                 guard::holds,
-                plan.calls());
+                plan.calls(),
+                streams.invoker());
         ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         ChildHost host = new ChildHost(new ChildHost.Parts(
@@ -220,6 +205,10 @@ public final class SupervisorAssembly {
                 time,
                 new ChildHost.Limits(settings)));
 
+        Set<String> announcing = new HashSet<>(plan.factories().keySet());
+        announcing.removeIf(
+                type -> !Objects.requireNonNull(plan.factories().get(type)).actsOnlyInRuns());
+        DueRuns.announceRunsOf(host, record -> announcing.contains(record.spec().type()));
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 records,
@@ -227,8 +216,15 @@ public final class SupervisorAssembly {
                 types,
                 // a node that has left needs no lease to ask the coordinators
                 () -> guard.isCutOff() && !Objects.requireNonNull(runtime.get()).hasLeft(),
-                child -> Objects.requireNonNull(supervisor.get()).wake(child));
-        Channels channels = channels(whereabouts, directory, host, transport, threads, time, settings);
+                (child, creates) -> Objects.requireNonNull(supervisor.get()).wake(child, creates));
+        Channels channels = new Channels(
+                directory::self,
+                whereabouts,
+                (to, envelope, replyTo) -> streams.transmit(to, envelope, replyTo, host::deliver),
+                time,
+                threads.timer(),
+                new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space));
+        directory.onEmptied(channels::avoid);
         NodeRuntime node = new NodeRuntime(
                 new NodeContext(hazelcast, directory, records, transport, threads, guard, time, settings),
                 host,
@@ -241,6 +237,7 @@ public final class SupervisorAssembly {
                 new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
         Messenger messenger = new Messenger(
                 channels,
+                streams,
                 codec,
                 limits,
                 time,
@@ -316,31 +313,5 @@ public final class SupervisorAssembly {
                         closed::get)
                 : null;
         return new NodeEvents(events, plan.nodeMonitoring(), claims);
-    }
-
-    private static Channels channels(
-            RegistryWhereabouts whereabouts,
-            NodeDirectory directory,
-            ChildHost host,
-            Transport transport,
-            ThreadPools threads,
-            ClusterTime time,
-            Settings settings) {
-        Channels channels = new Channels(
-                directory::self,
-                whereabouts,
-                (to, envelope, replyTo) -> {
-                    if (to.equals(directory.self())) {
-                        host.deliver(envelope, replyTo);
-                    } else {
-                        transport.deliver(to, envelope, replyTo);
-                    }
-                },
-                time,
-                threads.timer(),
-                new Channels.Capacity(
-                        settings.mailboxCapacity(), settings.maxInFlight(), new SharedSpace(settings.messageMemory())));
-        directory.onEmptied(channels::avoid);
-        return channels;
     }
 }

@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.spi;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.SupervisedChild;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the children of one type. Must be thread-safe, because several children can start at the same time. */
@@ -82,5 +84,35 @@ public interface ChildFactory {
      */
     default boolean isRefusal(Child child, Throwable failure) {
         return false;
+    }
+
+    /**
+     * Whether these children act only in {@link Child#onSchedule}. With {@code cluster.records: database}, each run then begins
+     * only after the database has noted it, and between two runs another node takes over without waiting for the lease of a
+     * lost one. Runs still never overlap, but <b>two instances can exist for some seconds</b>, and none runs while the
+     * database is down. Called once.
+     *
+     * @return false by default
+     */
+    default boolean actsOnlyInRuns() {
+        return false;
+    }
+
+    /**
+     * The time for children whose spec has no {@link ChildSpec#passivateAfter()}. Called once.
+     *
+     * @return by default empty, for never
+     */
+    default Optional<Duration> passivateAfter() {
+        return Optional.empty();
+    }
+
+    /**
+     * The time for children whose spec has no {@link ChildSpec#expireAfter()}. Called once.
+     *
+     * @return by default empty, for never
+     */
+    default Optional<Duration> expireAfter() {
+        return Optional.empty();
     }
 }

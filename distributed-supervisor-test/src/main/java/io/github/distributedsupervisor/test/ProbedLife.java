@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
@@ -20,6 +21,7 @@ import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -27,6 +29,7 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -34,6 +37,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -41,6 +45,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -76,10 +81,11 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     private final ChildSpec spec;
     private final ChildFactory factory;
     private final HandTime time = new HandTime();
-    private final TestThread thread = new TestThread();
+    final TestThread thread = new TestThread();
     private final MessageCodec codec;
     private final CallRules calls;
     private final ChildHost host;
+    final Streams streams;
     private ChildRecord record;
     private @Nullable Child child;
     private @Nullable StopReason stopReason;
@@ -93,6 +99,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec);
+        this.streams = ProbedStreams.of(codec, thread, time);
         ProcessServices services = new ProcessServices(
                 thread,
                 time.timer(),
@@ -109,7 +116,8 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
                 "",
                 null,
                 () -> true,
-                calls);
+                calls,
+                streams.invoker());
         this.host = new Host(new ChildHost.Parts(
                 this,
                 (node, request) -> CompletableFuture.completedFuture(null),
@@ -118,7 +126,15 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
                 time,
                 time,
                 LIMITS));
-        StoredSpec stored = StoredSpec.of(spec, name(), new byte[0], RestartIntensity.DEFAULT);
+        ChildFactory times =
+                type.isAnnotationPresent(SupervisedChild.class) && !Modifier.isAbstract(type.getModifiers())
+                        ? new ReflectiveChildFactory(type)
+                        : factory;
+        StoredSpec stored = StoredSpec.of(
+                ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
+                name(),
+                new byte[0],
+                RestartIntensity.DEFAULT);
         long now = time.epochMillis();
         this.record = ChildRecord.create(RunPlanner.begin(stored, now), null, NODE.id(), UUID.randomUUID(), now);
     }
@@ -225,24 +241,29 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     }
 
     CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message) {
-        return ask(kind, message, List.of());
+        return ask(kind, message, List.of(), Map.of());
     }
 
-    CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message, List<Class<?>> declared) {
+    CompletableFuture<@Nullable Object> ask(
+            Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        deliver(kind, message, reply -> {
+        deliver(kind, message, headers, reply -> {
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(codec.decode(answered.payload().bytes(codec)));
-            } else if (reply instanceof Reply.Failed failed) {
-                answer.completeExceptionally(calls.reader().read(name(), failed, declared));
             } else if (!(reply instanceof Reply.Accepted)) {
-                answer.completeExceptionally(
-                        reply instanceof Reply.Refused
-                                ? new ChildUnavailableException("child '" + name() + "' has ended")
-                                : Messenger.failureOf(name(), reply));
+                answer.completeExceptionally(failureOf(reply, declared));
             }
         });
         return answer;
+    }
+
+    Exception failureOf(Reply reply, List<Class<?>> declared) {
+        if (reply instanceof Reply.Failed failed) {
+            return calls.reader().read(name(), failed, declared);
+        }
+        return reply instanceof Reply.Refused
+                ? new ChildUnavailableException("child '" + name() + "' has ended")
+                : Messenger.failureOf(name(), reply);
     }
 
     @Nullable
@@ -256,7 +277,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
 
     @Nullable
     Object call(Envelope.Kind kind, Object message, List<Class<?>> declared) throws ExecutionException {
-        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared);
+        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared, Map.of());
         if (!answer.isDone()) {
             throw new IllegalStateException("child '" + name() + "', which is " + status()
                     + ", has not answered: use callAsync, then let time pass or complete what it waits for");
@@ -270,10 +291,10 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     }
 
     void tell(Envelope.Kind kind, Object message) {
-        deliver(kind, message, reply -> {});
+        deliver(kind, message, Map.of(), reply -> {});
     }
 
-    private void deliver(Envelope.Kind kind, Object message, Consumer<Reply> replyTo) {
+    private void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
         if (!record.live()) {
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
         }
@@ -282,17 +303,34 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
         }
         wakeIfStill(record);
         Payload payload = Payload.ofBytes(codec.encode(message));
-        host.deliver(
-                new Envelope(name(), kind, payload, NEVER.toMillis(), List.of(), "test", 0, sequence++, Map.of()),
-                replyTo);
+        streams.transmit(
+                ProbedStreams.NODE,
+                new Envelope(
+                        name(), kind, payload, NEVER.toMillis(), List.of(), ProbedStreams.NODE, 0, sequence++, headers),
+                replyTo,
+                host::deliver);
         thread.runAll();
     }
 
+    /** The time of an expiry counts only after the child has gone to sleep. */
     void advance(Duration duration) {
+        Duration untilAsleep = Duration.ofMillis(record.spec().passivateMillis());
+        if (record.spec().notes().expireMillis() > 0 && untilAsleep.compareTo(duration) < 0) {
+            pass(untilAsleep);
+            pass(duration.minus(untilAsleep));
+        } else {
+            pass(duration);
+        }
+    }
+
+    private void pass(Duration duration) {
         thread.runAll();
         time.pass(duration, thread::runAll);
         host.stops.passivateIdle();
         thread.runAll();
+        if (record.expiresAt() <= time.epochMillis()) {
+            record = record.removed(null, time.epochMillis());
+        }
     }
 
     void move() {

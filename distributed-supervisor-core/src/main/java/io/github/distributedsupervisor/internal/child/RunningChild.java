@@ -59,7 +59,7 @@ public interface RunningChild {
     void run(DueRun run);
 
     /**
-     * How the child ended by itself: {@link StopReason#NORMAL} or {@link StopReason#CRASHED}. Null when it did not, or
+     * How the child ended by itself: normally, by a crash, or terminated at its own request. Null when it did not, or
      * when it crashed because a stop had interrupted it. Can be called on any thread.
      */
     @Nullable
@@ -126,7 +126,7 @@ public interface RunningChild {
     /** Applies those parts of a changed spec that need no new instance. Any thread. */
     default void follow(Set<String> answers, Shutdown newShutdown) {}
 
-    /** Whether a timer is set. */
+    /** Whether a timer is set, a stream is open or a publisher is being consumed. */
     boolean hasTimers();
 
     /**

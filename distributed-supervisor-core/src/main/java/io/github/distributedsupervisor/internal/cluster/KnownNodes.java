@@ -127,12 +127,16 @@ final class KnownNodes {
                 identity.nameOf(local),
                 current,
                 count,
-                format.addTo(settings),
+                format.addTo(
+                        settings,
+                        Optional.ofNullable(guard.standing())
+                                .filter(own -> own.row().marked())
+                                .isPresent()),
                 version,
                 guard.electorate(),
                 types,
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
-                Announcement.FORMAT,
+                FormatAgreement.NEWEST,
                 guard.standing(),
                 true);
     }
@@ -210,6 +214,11 @@ final class KnownNodes {
         boolean allAnswered =
                 members.stream().allMatch(id -> id.equals(self()) || others.containsKey(id) || isNoneAt(id));
         return format.reach(others.values(), allAnswered);
+    }
+
+    @Nullable
+    String useFormat8() {
+        return format.useFormat8(others.values());
     }
 
     /** Counts children that were assigned to a node, until that node announces its own number. */

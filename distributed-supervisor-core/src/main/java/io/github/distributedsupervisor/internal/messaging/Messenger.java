@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.exception.CallCycleException;
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
@@ -9,14 +8,15 @@ import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.child.CurrentChild;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
-import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -25,36 +25,35 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends calls and casts, and converts the replies to answers and exceptions for the caller. */
 public final class Messenger {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
-
+    public final Streams streams;
     private final Channels channels;
     private final MessageCodec codec;
     private final Time time;
     private final Executor callbacks;
     private final SizeLimits limits;
     private final @Nullable Observing observing;
-    private final CallRules calls;
+    public final CallRules calls;
     private final TimeoutCauses causes;
     private final boolean expireCasts;
-    public final LimitedWarnings droppedCasts;
-    private final LongAdder lostCasts = new LongAdder();
+    public final DroppedCasts droppedCasts;
+    private final UUID sender;
+    private final boolean creates;
+    private final Map<String, OnceMethod> onceMethods;
 
     /** The bytes of the answers that wait for a thread to complete their futures. */
-    private final AtomicLong answerBytes = new AtomicLong();
+    private final AtomicLong answerBytes;
 
     /**
      * @param callbacks completes the futures of callers; must not drop tasks
@@ -62,6 +61,7 @@ public final class Messenger {
      */
     public Messenger(
             Channels channels,
+            Streams streams,
             MessageCodec codec,
             SizeLimits limits,
             Time time,
@@ -72,14 +72,52 @@ public final class Messenger {
             boolean expireCasts) {
         this.causes = causes;
         this.expireCasts = expireCasts;
-        this.droppedCasts = new LimitedWarnings(LOG, time, 20, Duration.ofSeconds(10));
+        this.droppedCasts = new DroppedCasts(time);
         this.calls = calls;
         this.observing = observing;
         this.channels = channels;
+        this.streams = streams;
         this.codec = codec;
         this.limits = limits;
         this.time = time;
         this.callbacks = callbacks;
+        this.answerBytes = new AtomicLong();
+        this.sender = UUID.randomUUID();
+        this.creates = true;
+        this.onceMethods = Map.of();
+    }
+
+    private Messenger(Messenger base, boolean creates, Map<String, OnceMethod> onceMethods) {
+        this.causes = base.causes;
+        this.streams = base.streams;
+        this.expireCasts = base.expireCasts;
+        this.droppedCasts = base.droppedCasts;
+        this.calls = base.calls;
+        this.observing = base.observing;
+        this.channels = base.channels;
+        this.codec = base.codec;
+        this.limits = base.limits;
+        this.time = base.time;
+        this.callbacks = base.callbacks;
+        this.answerBytes = base.answerBytes;
+        this.sender = base.sender;
+        this.creates = creates;
+        this.onceMethods = onceMethods;
+    }
+
+    /** A view of this messenger whose messages start no child of an on-demand type. */
+    public Messenger toExisting() {
+        return new Messenger(this, false, onceMethods);
+    }
+
+    public boolean creates() {
+        return creates;
+    }
+
+    /** A view of this messenger that knows which methods of an interface take effect once. */
+    public Messenger forInterface(Class<?> type) {
+        Map<String, OnceMethod> methods = OnceMethod.allOf(type);
+        return methods.isEmpty() ? this : new Messenger(this, creates, methods);
     }
 
     /** Encodes a message, unless it is immutable. */
@@ -136,7 +174,7 @@ public final class Messenger {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
         CompletableFuture<Runnable> completion = new CompletableFuture<>();
-        send(call, waiting, answer, (reply, step) -> completion.complete(step));
+        send(call, waiting, answer, answer, (reply, step) -> completion.complete(step));
         try {
             ElasticExecutor.await(completion).run();
             return answer.get();
@@ -166,10 +204,11 @@ public final class Messenger {
     /** Sends a call without waiting for the answer. */
     public CompletableFuture<@Nullable Object> callAsync(
             String name, Envelope.Kind kind, Payload message, Duration timeout) {
-        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()));
+        return callAsync(new Call(name, kind, message, timeout, List.of(), Map.of()), null);
     }
 
-    CompletableFuture<@Nullable Object> callAsync(Call call) {
+    /** @param end the call is observed until this completes; null for its answer */
+    CompletableFuture<@Nullable Object> callAsync(Call call, @Nullable CompletableFuture<?> end) {
         if (answerBytes.get() > channels.capacity().space().limit()) {
             throw new MailboxFullException("nothing was sent to child '" + call.name()
                     + "': the answers to earlier asynchronous calls wait for"
@@ -177,7 +216,7 @@ public final class Messenger {
                     + " their own executor, for example with thenApplyAsync");
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        send(call, List.of(), answer, this::callBack);
+        send(call, List.of(), answer, end == null ? answer : end, this::callBack);
         return answer;
     }
 
@@ -196,20 +235,22 @@ public final class Messenger {
             Call call,
             List<String> callers,
             CompletableFuture<@Nullable Object> answer,
+            CompletableFuture<?> observed,
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
+        RepeatableCall repeatable = repeatableOf(call);
         Payload sent = prepared(name, call.message());
         Map<String, String> context = merged(call.context(), contextFor(name));
         MessageObserver.Sending sending = observe(name, call.kind(), sent);
         // the observer gets every exception of a child as text, whatever the caller gets
         AtomicReference<@Nullable RuntimeException> asText = new AtomicReference<>();
         if (sending != null) {
-            answer.whenCompleteAsync(
+            observed.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
         List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
         Pending pending = new Pending(
-                call.kind(),
+                repeatable == null ? call.kind() : Envelope.Kind.INVOKE_ONCE,
                 sent,
                 callers,
                 time.nanos() + call.timeout().toNanos(),
@@ -218,12 +259,20 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, answer, reply, failure, senders);
+                    complete(call, repeatable, answer, reply, failure, senders);
                 }));
+        pending.repeatable = repeatable;
         send(name, pending, sending);
     }
 
-    private static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
+    private @Nullable RepeatableCall repeatableOf(Call call) {
+        OnceMethod method = onceMethods.isEmpty() || call.kind() != Envelope.Kind.INVOKE
+                ? null
+                : onceMethods.get(call.message().signature());
+        return method == null ? null : new RepeatableCall(method, sender);
+    }
+
+    static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
         if (first.isEmpty() || overriding.isEmpty()) {
             return first.isEmpty() ? overriding : first;
         }
@@ -253,6 +302,8 @@ public final class Messenger {
     private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
         try {
             channels.whereabouts.requireAccess();
+            calls.once().requireNodesFor(name, pending.repeatable != null);
+            pending.creates = creates;
             channels.send(name, pending);
         } catch (RuntimeException e) {
             if (sending != null) {
@@ -264,23 +315,32 @@ public final class Messenger {
 
     private void complete(
             Call call,
+            @Nullable RepeatableCall repeatable,
             CompletableFuture<@Nullable Object> answer,
-            @Nullable Reply reply,
+            @Nullable Reply given,
             @Nullable RuntimeException failure,
             List<String> senders) {
         try {
-            if (failure != null) {
-                answer.completeExceptionally(causes.explain(failure, call.name(), senders));
-            } else if (reply instanceof Reply.Answer answered) {
+            Reply reply = given == null && repeatable != null
+                    ? repeatable.lastReply(call.message(), codec, time.epochMillis())
+                    : given;
+            if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
-            } else if (reply instanceof Reply.Failed failed) {
-                answer.completeExceptionally(calls.reader().read(call.name(), failed, call.declared()));
-            } else {
-                answer.completeExceptionally(failureOf(call.name(), reply));
+                return;
             }
+            Exception thrown = reply == null && failure != null
+                    ? causes.explain(failure, call.name(), senders)
+                    : failureOf(call.name(), reply, call.declared());
+            answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {
             answer.completeExceptionally(e);
         }
+    }
+
+    Exception failureOf(String name, @Nullable Reply reply, List<Class<?>> declared) {
+        return reply instanceof Reply.Failed failed
+                ? calls.reader().read(name, failed, declared)
+                : failureOf(name, reply);
     }
 
     /** The exception for a reply that is not an answer. */
@@ -314,7 +374,7 @@ public final class Messenger {
         Pending pending = new Pending(kind, sent, List.of(), deadline, headers, (reply, failure) -> {
             boolean accepted = reply instanceof Reply.Accepted;
             if (!accepted) {
-                dropped(name, reply, failure);
+                droppedCasts.add(name, reply, failure);
             }
             if (sending != null) {
                 Throwable thrown = accepted ? null : failure != null ? failure : failureOf(name, reply);
@@ -323,22 +383,5 @@ public final class Messenger {
         });
         pending.lasting = !expireCasts;
         send(name, pending, sending);
-    }
-
-    private void dropped(String name, @Nullable Reply reply, @Nullable RuntimeException failure) {
-        lostCasts.increment();
-        RuntimeException cause = failure != null ? failure : failureOf(name, reply);
-        String what = cause instanceof InvalidMessageException
-                ? "dropped an invalid message"
-                : cause instanceof OutcomeUnknownException ? "may have dropped a cast" : "dropped a cast";
-        String why = cause instanceof ChildCallTimeoutException
-                ? "it has waited in the mailbox for 30 s. With distributed-supervisor.defaults=v0.3 or expire-casts=false, a cast in a mailbox does not expire"
-                : cause.getMessage();
-        droppedCasts.warn(what + " to child '" + name + "': " + why);
-    }
-
-    /** The number of dropped casts and sends. */
-    public long lostCasts() {
-        return lostCasts.sum();
     }
 }
