@@ -56,6 +56,10 @@ spec:
               value: jdbc
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
               value: database
+            - name: DISTRIBUTEDSUPERVISOR_CLUSTER_RECORDS
+              value: database
+            - name: DISTRIBUTEDSUPERVISOR_CALLTIMEOUT # long enough to wait for a failover
+              value: 10s
             - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
               value: v0.3
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME

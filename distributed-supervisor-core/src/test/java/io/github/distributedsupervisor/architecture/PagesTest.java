@@ -135,8 +135,9 @@ assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> top = Files.list(ROOT);
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            List<Path> pages = Stream.concat(top, docs)
+                Stream<Path> examples = Files.list(ROOT.resolve("examples"));
+Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            List<Path> pages = Stream.of(top, docs, examples.map(example -> example.resolve("README.md"))).flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
             assertThat(pages).contains(ROOT.resolve("README.md"));
@@ -147,8 +148,8 @@ assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
     /** Looks only into the sources, because other tests write into the build folders meanwhile. */
     private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(ROOT)) {
-            for (Path folder : modules.map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
+        try (Stream<Path> top = Files.list(ROOT); Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
+            for (Path folder : Stream.concat(top, examples).map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(folder)) {

@@ -65,7 +65,7 @@ class ReadmeTest {
             }
             DistributedSupervisor remaining = one.getBean(DistributedSupervisor.class);
             await().until(() -> remaining.nodes().size() == 1);
-            RoomApplication.Room room = remaining.child("room:1", RoomApplication.Room.class);
+            RoomApplication.Room room = remaining.entity("room", "lobby", RoomApplication.Room.class);
             assertThat(room.join("bob")).isEqualTo(3);
             assertThatIllegalArgumentException().isThrownBy(() -> room.join("")).withMessage("a user needs a name");
             assertThat(room.join("ann")).isEqualTo(4);

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.tutorial;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import java.util.TreeSet;
@@ -22,14 +23,13 @@ class RoomApplication {
         int join(String user) throws IllegalArgumentException;
     }
 
-    @SupervisedChild(value = "room", onDemand = true, answers = IllegalArgumentException.class)
+    @Durable // answers only when its state is saved
+    @SupervisedChild(value = "room", onDemand = true, passivateAfter = "2m", answers = IllegalArgumentException.class)
     static class RoomChild implements Room, Child, Stateful<TreeSet<String>> {
         private final TreeSet<String> users = new TreeSet<>();
 
         public int join(String user) { // one call at a time, on one node of the cluster
-            if (user.isBlank()) {
-                throw new IllegalArgumentException("a user needs a name");
-            }
+            if (user.isBlank()) throw new IllegalArgumentException("a user needs a name");
             users.add(user);
             return users.size();
         }
@@ -46,7 +46,7 @@ class RoomApplication {
     @Bean
     ApplicationRunner user(DistributedSupervisor supervisor) {
         return arguments -> {
-            Room room = supervisor.child("room:1", Room.class); // starts with its first call, on any node
+            Room room = supervisor.entity("room", "lobby", Room.class); // starts with its first call, on any node
             System.out.println(room.join("user of node " + supervisor.nodes().size()) + " in the room");
         };
     }
