@@ -36,7 +36,7 @@ public final class MemoryStore implements ChildStore {
     volatile boolean hanging;
 
     /** {@code save} fails for this name. */
-    volatile @Nullable String refused;
+    public volatile @Nullable String refused;
 
     public Collection<StoredChild> all() {
         return children.values();

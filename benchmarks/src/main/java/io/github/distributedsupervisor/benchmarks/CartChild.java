@@ -1,17 +1,18 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisedChild;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.Durable;
-import io.github.distributedsupervisor.Child;
-import java.time.Duration;
-import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.Stateful;
-import java.time.Instant;
-import io.github.distributedsupervisor.Due;
-import java.util.concurrent.atomic.AtomicInteger;
+
 /** A cart of {@link SupervisedCarts}. A time as its message sets a reminder. */
 @Durable
 @SupervisedChild(value = "cart", onDemand = true, passivateAfter = "${carts.idle:1s}")
@@ -43,7 +44,8 @@ public class CartChild implements Child, Stateful<byte[]> {
     public void onSchedule(Due due) {
         content[1]++;
         REMINDED.incrementAndGet();
-        LATEST_MILLIS.accumulateAndGet(Duration.between(due.scheduledFor(), due.firedAt()).toMillis(), Math::max);
+        LATEST_MILLIS.accumulateAndGet(
+                Duration.between(due.scheduledFor(), due.firedAt()).toMillis(), Math::max);
     }
 
     @Override

@@ -1,22 +1,23 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.IntConsumer;
-import java.time.Duration;
-import java.lang.management.ManagementFactory;
-import java.util.function.IntFunction;
-import java.time.Instant;
-import io.github.distributedsupervisor.ChildSpec;
-import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import com.hazelcast.core.HazelcastInstance;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.concurrent.CompletionStage;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.operations.ChildPage;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.TimeUnit;
 import io.github.distributedsupervisor.operations.ChildQuery;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /** A process of {@link DurableBenchmark} and {@link SleepersBenchmark}. */
 public final class CartNode {
 
@@ -28,7 +29,10 @@ public final class CartNode {
     private final Carts carts;
     private double rate;
 
-    enum Kind { SUPERVISOR, PEKKO }
+    enum Kind {
+        SUPERVISOR,
+        PEKKO
+    }
 
     /** Each command takes one number. */
     enum Command {
@@ -53,8 +57,9 @@ public final class CartNode {
         REMINDED,
         /** Answers the number of sleeping children, and the milliseconds of a page and of a search for this cart. */
         CONSOLE,
-/** Answers only that number. */
-COUNTED, CLOSE
+        /** Answers only that number. */
+        COUNTED,
+        CLOSE
     }
 
     private CartNode(Carts carts) {
@@ -63,7 +68,10 @@ COUNTED, CLOSE
 
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
-        CartNode node = new CartNode(Kind.valueOf(arguments[0]) == Kind.PEKKO ? new PekkoCarts(Integer.parseInt(arguments[1])) : new SupervisedCarts());
+        CartNode node = new CartNode(
+                Kind.valueOf(arguments[0]) == Kind.PEKKO
+                        ? new PekkoCarts(Integer.parseInt(arguments[1]))
+                        : new SupervisedCarts());
         MeasuredNode.serve((command, number) -> node.answer(Command.valueOf(command), number));
     }
 
@@ -91,13 +99,14 @@ COUNTED, CLOSE
             case AWAKE -> new double[] {seconds(AWAKE, this::callAwake)};
             case REMIND -> new double[] {remind(number)};
             case REMINDED -> new double[] {CartChild.REMINDED.get(), CartChild.LATEST_MILLIS.get() / 1e3};
-            case CONSOLE -> new double[] {
-                counted(),
-                pageMillis(ChildQuery.ALL),
-                pageMillis(ChildQuery.ALL.contains(SupervisedCarts.name(number)))
-            };
+            case CONSOLE ->
+                new double[] {
+                    counted(),
+                    pageMillis(ChildQuery.ALL),
+                    pageMillis(ChildQuery.ALL.contains(SupervisedCarts.name(number)))
+                };
             case COUNTED -> new double[] {counted()};
-case CLOSE -> {
+            case CLOSE -> {
                 own().context.close();
                 yield new double[0];
             }
@@ -112,30 +121,42 @@ case CLOSE -> {
 
     private double calls(int callers, boolean local) {
         long self = ProcessHandle.current().pid();
-        int[] ids = IntStream.range(0, 100 * CALLERS).filter(cart -> (carts.addAndWait(cart) == self) == local).limit(callers).toArray();
+        int[] ids = IntStream.range(0, 100 * CALLERS)
+                .filter(cart -> (carts.addAndWait(cart) == self) == local)
+                .limit(callers)
+                .toArray();
         return perSecond(callers, caller -> carts.addAndWait(ids[caller]));
     }
 
     private double updates(int callers) {
         JdbcTemplate jdbc = own().context.getBean(JdbcTemplate.class);
         byte[] content = Carts.content();
-        return perSecond(callers, caller -> jdbc.update("UPDATE plain SET revision = revision + 1, content = ? WHERE id = ?", content, caller));
+        return perSecond(
+                callers,
+                caller -> jdbc.update(
+                        "UPDATE plain SET revision = revision + 1, content = ? WHERE id = ?", content, caller));
     }
 
     private static double perSecond(int callers, IntConsumer call) {
         long begin = System.nanoTime();
         LongAdder calls = new LongAdder();
-        IntFunction<CompletableFuture<?>> caller = number -> CompletableFuture.runAsync(() -> {
-            for (; System.nanoTime() - begin < ROUND_NANOS; calls.increment()) {
-                call.accept(number);
-            }
-        }, task -> new Thread(task).start());
-        CompletableFuture.allOf(IntStream.range(0, callers).mapToObj(caller).toArray(CompletableFuture<?>[]::new)).join();
+        IntFunction<CompletableFuture<?>> caller = number -> CompletableFuture.runAsync(
+                () -> {
+                    for (; System.nanoTime() - begin < ROUND_NANOS; calls.increment()) {
+                        call.accept(number);
+                    }
+                },
+                task -> new Thread(task).start());
+        CompletableFuture.allOf(IntStream.range(0, callers).mapToObj(caller).toArray(CompletableFuture<?>[]::new))
+                .join();
         return calls.sum() * 1e9 / (System.nanoTime() - begin);
     }
 
     private long heap() throws InterruptedException {
-        while (!own().context.getBean(HazelcastInstance.class).getMap(own().supervisor.name() + ".children").isEmpty()) {
+        while (!own().context
+                .getBean(HazelcastInstance.class)
+                .getMap(own().supervisor.name() + ".children")
+                .isEmpty()) {
             Thread.sleep(500);
         }
         return Rounds.heap();
@@ -143,19 +164,30 @@ case CLOSE -> {
 
     /** A call that the killed node had taken is made again. */
     private CompletionStage<?> callAwake(long number) {
-        return own().supervisor.getOrStartAsync("awake-" + number, ChildSpec.of(CartChild.class).passivateAfter(Duration.ofDays(1)))
+        return own().supervisor
+                .getOrStartAsync(
+                        "awake-" + number, ChildSpec.of(CartChild.class).passivateAfter(Duration.ofDays(1)))
                 .thenCompose(child -> child.callAsync("add").exceptionallyCompose(unknown -> child.callAsync("add")));
     }
 
     private double remind(int count) throws InterruptedException {
         Instant first = Instant.now().plusSeconds(30 + (long) (1.5 * count / rate));
-        Rounds.all(count, CALLERS, cart -> own().supervisor.callAsync(SupervisedCarts.name((int) cart), first.plusMillis(cart * 60_000 / count)));
+        Rounds.all(
+                count,
+                CALLERS,
+                cart -> own().supervisor
+                        .callAsync(SupervisedCarts.name((int) cart), first.plusMillis(cart * 60_000 / count)));
         return Duration.between(Instant.now(), first).toMillis() / 1e3;
     }
 
-    private double counted() { return (double) own().supervisor.operations().children(ChildQuery.ALL.status(ChildStatus.PASSIVE).limit(1)).total(); }
+    private double counted() {
+        return (double) own().supervisor
+                .operations()
+                .children(ChildQuery.ALL.status(ChildStatus.PASSIVE).limit(1))
+                .total();
+    }
 
-private double pageMillis(ChildQuery query) {
+    private double pageMillis(ChildQuery query) {
         long begin = System.nanoTime();
         ChildPage page = own().supervisor.operations().children(query);
         return page.items().isEmpty() || !page.unreachable().isEmpty() ? Double.NaN : (System.nanoTime() - begin) / 1e6;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.benchmarks;
 
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+
 /** Durable entities that fall asleep after a second. */
 interface Carts {
 

@@ -1,12 +1,13 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import java.util.List;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.core.io.ClassPathResource;
-import java.io.IOException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import java.util.Objects;
 import io.github.distributedsupervisor.benchmarks.CartNode.Command;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
 /** Compares durable calls and wakings on two nodes with plain updates, and with Pekko's durable state on the same PostgreSQL. */
 public final class DurableBenchmark {
 
@@ -20,7 +21,7 @@ public final class DurableBenchmark {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         HostProcess.endOnFailure();
-HostProcess.takeProperties(arguments);
+        HostProcess.takeProperties(arguments);
         String classPath = System.getProperty("java.class.path");
         createTables(SupervisedCarts.database());
         Figures figures = new Figures();
@@ -29,12 +30,24 @@ HostProcess.takeProperties(arguments);
             for (int round = -WARM_UP; round < ROUNDS; round++) {
                 Figures kept = round < 0 ? new Figures() : figures;
                 for (int callers : List.of(1, CartNode.CALLERS)) {
-                    add(kept, "local calls/s beside UPDATE, callers " + callers, own.ask(Command.LOCAL, callers), own.ask(Command.UPDATE, callers));
-                    add(kept, "remote calls/s beside Pekko, callers " + callers, own.ask(Command.REMOTE, callers), pekko.ask(Command.REMOTE, callers));
+                    add(
+                            kept,
+                            "local calls/s beside UPDATE, callers " + callers,
+                            own.ask(Command.LOCAL, callers),
+                            own.ask(Command.UPDATE, callers));
+                    add(
+                            kept,
+                            "remote calls/s beside Pekko, callers " + callers,
+                            own.ask(Command.REMOTE, callers),
+                            pekko.ask(Command.REMOTE, callers));
                 }
             }
             for (int round = -WARM_UP; round < ROUNDS; round++) {
-                add(round < 0 ? new Figures() : figures, "wakings/s beside Pekko", wake(own), pekko.ask(Command.EACH, WOKEN));
+                add(
+                        round < 0 ? new Figures() : figures,
+                        "wakings/s beside Pekko",
+                        wake(own),
+                        pekko.ask(Command.EACH, WOKEN));
             }
         }
         for (String name : figures.names()) {
@@ -58,7 +71,8 @@ HostProcess.takeProperties(arguments);
     }
 
     private static void createTables(JdbcTemplate jdbc) {
-        new ResourceDatabasePopulator(new ClassPathResource("schema/postgres/postgres-create-schema.sql")).execute(Objects.requireNonNull(jdbc.getDataSource()));
+        new ResourceDatabasePopulator(new ClassPathResource("schema/postgres/postgres-create-schema.sql"))
+                .execute(Objects.requireNonNull(jdbc.getDataSource()));
         jdbc.execute("CREATE TABLE plain (id INT PRIMARY KEY, revision BIGINT, content BYTEA)");
         jdbc.update("INSERT INTO plain SELECT generate_series(0, ?), 0, ''", CartNode.CALLERS);
     }

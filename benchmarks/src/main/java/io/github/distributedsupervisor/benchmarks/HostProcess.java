@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Another process of a benchmark, which runs the same program. It ends with the process that has started it. */
 final class HostProcess {
@@ -40,11 +40,14 @@ final class HostProcess {
     }
 
     /** Takes the options like {@code -Dname=value} that a script has appended to the arguments. */
- static void takeProperties(String[] arguments) {
- Stream.of(arguments).filter(each -> each.startsWith("-D")).map(each -> each.substring(2).split("=", 2)).forEach(pair -> System.setProperty(pair[0], pair[1]));
- }
+    static void takeProperties(String[] arguments) {
+        Stream.of(arguments)
+                .filter(each -> each.startsWith("-D"))
+                .map(each -> each.substring(2).split("=", 2))
+                .forEach(pair -> System.setProperty(pair[0], pair[1]));
+    }
 
- /** Whether these are the arguments of such a process. */
+    /** Whether these are the arguments of such a process. */
     static boolean is(String[] arguments) {
         return arguments.length > 0 && arguments[0].equals(HOST);
     }

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.benchmarks.MeasuredNode.Command;
-import io.github.distributedsupervisor.benchmarks.MeasuredNode.Kind;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -16,13 +15,13 @@ final class MeasuredCluster implements AutoCloseable {
     private final String classPath;
     private final Enum<?> kind;
     private final int size;
-private final List<String> options;
+    private final List<String> options;
     private final int port = Loopback.freePort();
     private final List<Process> nodes = new ArrayList<>();
 
     /** Starts the processes, and waits until they form a cluster. The class around the kind is their program. */
     MeasuredCluster(String classPath, Enum<?> kind, int size, String... options) throws IOException {
-this.options = List.of(options);
+        this.options = List.of(options);
         this.classPath = classPath;
         this.kind = kind;
         this.size = size;
@@ -46,10 +45,11 @@ this.options = List.of(options);
     }
 
     private Process launch(boolean first) throws IOException {
-        ProcessBuilder builder = HostProcess.java(classPath, kind.getDeclaringClass().getEnclosingClass(), kind.name(), Integer.toString(size));
+        ProcessBuilder builder = HostProcess.java(
+                classPath, kind.getDeclaringClass().getEnclosingClass(), kind.name(), Integer.toString(size));
         builder.command().addAll(1, Loopback.options(port, first));
         builder.command().addAll(1, options);
-String url = System.getProperty(StarterApplication.URL);
+        String url = System.getProperty(StarterApplication.URL);
         if (url != null) {
             builder.command().add(1, "-D" + StarterApplication.URL + "=" + url);
         }

@@ -71,12 +71,14 @@ public final class MeasuredNode {
         HostProcess.endOnFailure();
         MeasuredNode node = new MeasuredNode(create(Kind.valueOf(arguments[0]), Integer.parseInt(arguments[1])));
         serve((command, number) -> node.answer(Command.valueOf(command), number));
- }
+    }
 
- interface Answers { double[] to(String command, int number) throws Exception; }
+    interface Answers {
+        double[] to(String command, int number) throws Exception;
+    }
 
- static void serve(Answers answers) throws Exception {
- System.out.println(ANSWER);
+    static void serve(Answers answers) throws Exception {
+        System.out.println(ANSWER);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", 2);

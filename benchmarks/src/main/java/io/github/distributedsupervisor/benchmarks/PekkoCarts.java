@@ -1,15 +1,16 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import org.apache.pekko.actor.typed.ActorRef;
 import com.typesafe.config.ConfigFactory;
-import java.util.concurrent.CompletionStage;
-import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+
 /** Sharded entities with durable state, through Pekko's JDBC plugin with its own schema and its default pool of 20. */
 final class PekkoCarts implements Carts {
 
@@ -36,12 +37,15 @@ final class PekkoCarts implements Carts {
 
         @Override
         public CommandHandler<Add, State> commandHandler() {
-            return (state, add) -> Effect().persist(new State(state.articles() + 1, state.content())).thenReply(add.replyTo(), stored -> PROCESS);
+            return (state, add) -> Effect()
+                    .persist(new State(state.articles() + 1, state.content()))
+                    .thenReply(add.replyTo(), stored -> PROCESS);
         }
     }
 
     PekkoCarts(int nodes) {
-        node = new PekkoContestant(nodes, false, ConfigFactory.parseString("""
+        node = new PekkoContestant(
+                nodes, false, ConfigFactory.parseString("""
                 pekko.persistence.state.plugin = jdbc-durable-state-store
                 pekko.cluster.sharding.passivation { strategy = default-idle-strategy, default-idle-strategy.idle-entity.timeout = 1s }
                 jdbc-durable-state-store.slick {
@@ -59,6 +63,8 @@ final class PekkoCarts implements Carts {
 
     @Override
     public CompletionStage<Long> add(int cart) {
-        return ClusterSharding.get(node.system).entityRefFor(CART, Integer.toString(cart)).ask(Add::new, Duration.ofMinutes(1));
+        return ClusterSharding.get(node.system)
+                .entityRefFor(CART, Integer.toString(cart))
+                .ask(Add::new, Duration.ofMinutes(1));
     }
 }

@@ -45,9 +45,11 @@ final class PekkoContestant implements Contestant {
      * @param remembers whether an entity starts again after the loss of its node, as a child does. Like a supervisor
      *     without a store, Pekko then keeps the names in the memory of several nodes and writes nothing to a disk
      */
-    PekkoContestant(int nodes, boolean remembers) { this(nodes, remembers, ConfigFactory.empty()); }
+    PekkoContestant(int nodes, boolean remembers) {
+        this(nodes, remembers, ConfigFactory.empty());
+    }
 
-PekkoContestant(int nodes, boolean remembers, Config more) {
+    PekkoContestant(int nodes, boolean remembers, Config more) {
         Config config = ConfigFactory.parseString("""
                 pekko {
                   loglevel = OFF

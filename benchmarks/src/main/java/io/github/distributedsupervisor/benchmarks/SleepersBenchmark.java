@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import io.github.distributedsupervisor.benchmarks.CartNode.Command;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.io.IOException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import io.github.distributedsupervisor.benchmarks.CartNode.Command;
+
 /** Measures many sleeping children on two nodes of 256 MB. Arguments: {@code calls}, {@code reminders} or {@code rows}, and their number. */
 public final class SleepersBenchmark {
 
@@ -19,7 +20,7 @@ public final class SleepersBenchmark {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         HostProcess.endOnFailure();
-HostProcess.takeProperties(arguments);
+        HostProcess.takeProperties(arguments);
         int count = Integer.parseInt(arguments[1]);
         switch (arguments[0]) {
             case "calls" -> madeByCalls(count);
@@ -30,7 +31,8 @@ HostProcess.takeProperties(arguments);
     }
 
     private static MeasuredCluster start(int nodes, String... options) throws IOException {
-        String[] all = Stream.concat(Stream.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"), Stream.of(options)).toArray(String[]::new);
+        String[] all = Stream.concat(Stream.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"), Stream.of(options))
+                .toArray(String[]::new);
         return new MeasuredCluster(System.getProperty("java.class.path"), CartNode.Kind.SUPERVISOR, nodes, all);
     }
 
@@ -61,7 +63,12 @@ HostProcess.takeProperties(arguments);
             Thread.sleep(1_000);
         }
         Figures.print("reminders run of " + count, cluster.sum(Command.REMINDED));
-        Figures.print("latest reminder, seconds late", cluster.askAll(Command.REMINDED, 0).stream().mapToDouble(node -> node[1]).max().orElseThrow());
+        Figures.print(
+                "latest reminder, seconds late",
+                cluster.askAll(Command.REMINDED, 0).stream()
+                        .mapToDouble(node -> node[1])
+                        .max()
+                        .orElseThrow());
     }
 
     private static void use(MeasuredCluster cluster, int count) throws IOException, InterruptedException {
@@ -91,7 +98,8 @@ HostProcess.takeProperties(arguments);
         for (String name : few.names()) {
             Figures.print(name + " with " + count / 100 + " rows", Rounds.median(few.of(name)));
             Figures.print(name + " with " + count + " rows", Rounds.median(many.of(name)));
-            Figures.print(name + ", ratio (target: at most 1.5)", Rounds.median(many.of(name)) / Rounds.median(few.of(name)));
+            Figures.print(
+                    name + ", ratio (target: at most 1.5)", Rounds.median(many.of(name)) / Rounds.median(few.of(name)));
         }
     }
 
@@ -107,15 +115,15 @@ HostProcess.takeProperties(arguments);
         for (int round = 0; round < ROUNDS; round++) {
             try (MeasuredCluster cluster = start(1)) {
                 figures.add("first answer after a start, s", cluster.ask(Command.ONE, count - 1)[0]);
-cluster.ask(Command.HEAP, 0);
+                cluster.ask(Command.HEAP, 0);
                 cluster.ask(Command.CLOSE, 0);
             }
         }
         try (MeasuredCluster cluster = start(2)) {
             cluster.ask(Command.HEAP, 0);
- awaitCounted(cluster, count);
- figures.add("idle load, rows read/s", idleRows());
- use(cluster, count);
+            awaitCounted(cluster, count);
+            figures.add("idle load, rows read/s", idleRows());
+            use(cluster, count);
             for (int round = 0; round < ROUNDS; round++) {
                 cluster.fill();
                 cluster.ask(Command.AWAKE, 0);
@@ -133,7 +141,7 @@ cluster.ask(Command.HEAP, 0);
     private double idleRows() throws InterruptedException {
         String sql = "SELECT tup_returned FROM pg_stat_database WHERE datname = current_database()";
         TimeUnit.SECONDS.sleep(IDLE_SECONDS / 2);
-long before = Objects.requireNonNull(jdbc.queryForObject(sql, Long.class));
+        long before = Objects.requireNonNull(jdbc.queryForObject(sql, Long.class));
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
         return (double) (Objects.requireNonNull(jdbc.queryForObject(sql, Long.class)) - before) / IDLE_SECONDS;
     }

@@ -1,13 +1,14 @@
 package io.github.distributedsupervisor.benchmarks;
 
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import com.hazelcast.core.HazelcastInstance;
-import org.springframework.jdbc.core.JdbcTemplate;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import java.util.concurrent.CompletionStage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import io.github.distributedsupervisor.DistributedSupervisor;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
 /** Carts in the production set-up: the starter with the database mode, and rows that own the children. */
 final class SupervisedCarts implements Carts {
 
@@ -38,7 +39,8 @@ final class SupervisedCarts implements Carts {
 
     /** For statements beside the nodes. */
     static JdbcTemplate database() {
-        return new JdbcTemplate(new DriverManagerDataSource(System.getProperty(StarterApplication.URL), "postgres", ""));
+        return new JdbcTemplate(
+                new DriverManagerDataSource(System.getProperty(StarterApplication.URL), "postgres", ""));
     }
 
     @Override

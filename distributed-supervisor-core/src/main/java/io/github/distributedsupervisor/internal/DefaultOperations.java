@@ -430,6 +430,12 @@ final class DefaultOperations implements SupervisorOperations {
         return parts.node().acceptLostNodes();
     }
 
+    /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
+    boolean isAwake(String name) {
+        return parts.records().rowsDecide()
+                && await(parts.records().hint(name), Time.SYSTEM.millis() + LATE_MILLIS) != null;
+    }
+
     /** Reads the current record of a child. Empty when there is no such child or it has ended. */
     Optional<ChildRecord> record(String name) {
         return record(name, settings.callTimeout());

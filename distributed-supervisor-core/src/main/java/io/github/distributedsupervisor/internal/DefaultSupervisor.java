@@ -275,6 +275,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
     boolean reaches(String child, boolean creates) {
         return parts.host().hosts(child)
                 || (creates && parts.types().startsOnDemand(child))
+                || operations.isAwake(child)
                 || operations.record(child).isPresent();
     }
 

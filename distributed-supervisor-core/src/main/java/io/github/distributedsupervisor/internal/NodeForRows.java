@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.coordinator.Assignments;
 import io.github.distributedsupervisor.internal.coordinator.Checks;
+import io.github.distributedsupervisor.internal.coordinator.Claims;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -16,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,9 @@ record NodeForRows(
         NodeContext context,
         ChildHost host,
         Assignments assignments,
+        Claims claims,
         Checks checks,
-        Consumer<List<ChildRecord>> onFound)
+        Predicate<List<ChildRecord>> onFound)
         implements RowNode {
 
     @Override
@@ -110,7 +112,15 @@ record NodeForRows(
     }
 
     @Override
-    public void found(List<ChildRecord> records) {
-        onFound.accept(records);
+    public boolean found(List<ChildRecord> records) {
+        return onFound.test(records);
+    }
+
+    @Override
+    public Predicate<ChildRecord> mustWait() {
+        ClusterView view = context.directory().view();
+        return record -> record.spec().runs().isEmpty()
+                ? claims.postponesExpiry(record)
+                : view.placementOf(record.spec()) == null;
     }
 }

@@ -44,6 +44,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Creates the objects of a node and connects them. No method blocks: {@link NodeRuntime} decides how long to wait while
@@ -67,8 +68,8 @@ public class NodeParts {
     final Timer leaseThread;
     private final NodeContext context;
 
-    /** Gets the sleeping children that were stored before the rows owned them. */
-    volatile Consumer<List<ChildRecord>> onOldRows = records -> {};
+    /** See {@link NodeForRows#found}. */
+    volatile Predicate<List<ChildRecord>> onSleeping = records -> false;
 
     /**
      * @param drainAsAsked handles a request of another node to drain this one
@@ -160,7 +161,8 @@ public class NodeParts {
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         if (context.records() instanceof SwitchedRecords switched) {
             switched.rows()
-                    .attach(new NodeForRows(context, host, assignments, checks, found -> onOldRows.accept(found)));
+                    .attach(new NodeForRows(
+                            context, host, assignments, claims, checks, found -> onSleeping.test(found)));
             host.catalog().leavesSleepingTo(switched::sleeping);
         }
         coordinator.onMissingRecord(checks::all);

@@ -121,8 +121,7 @@ final class NodeRuntime {
         }
         this.declarations = new DeclarationWatch(context, types, new SameArguments(types.codec()));
         node.loop.showsRecordsTo(this::see);
-        node.onOldRows = records ->
-                Optional.ofNullable(conversion).ifPresent(converter -> converter.see(Set.of(), records, List.of()));
+        node.onSleeping = this::seeSleeping;
         node.loop.atEachSweep(declarations::sweep);
         node.queries.answersAboutDeclarationsBy(declarations::answer);
         host.updates.checkStartsWith(declarations::beforeStart);
@@ -134,6 +133,13 @@ final class NodeRuntime {
             conversion.see(compared, coordinated, hosted);
         }
         declarations.see(Stream.concat(coordinated.stream(), hosted.stream()).toList());
+    }
+
+    private boolean seeSleeping(List<ChildRecord> records) {
+        if (conversion != null) {
+            conversion.see(Set.of(), records, List.of());
+        }
+        return declarations.seeSleeping(records);
     }
 
     boolean hasJoined() {

@@ -100,9 +100,7 @@ public final class Claims {
 
     /** Removes a child that nobody runs. If a lost node may still run it, the next pass tries again. */
     void remove(ChildRecord record) {
-        if (record.phase() == Phase.PASSIVE
-                && context.settings().behaviour().applyDeclarations()
-                && types.postponesExpiry(record.spec())) {
+        if (postponesExpiry(record)) {
             return; // its spec is about to be updated
         }
         Records.Condition condition = clearance(record);
@@ -112,6 +110,13 @@ public final class Claims {
             }
             records.remove(record, condition);
         }
+    }
+
+    /** Whether a sleeping child stays although it has expired, because its declaration keeps it longer. Any thread. */
+    public boolean postponesExpiry(ChildRecord record) {
+        return record.phase() == Phase.PASSIVE
+                && context.settings().behaviour().applyDeclarations()
+                && types.postponesExpiry(record.spec());
     }
 
     /** Writes this node into the record as the host, then starts the child. */
@@ -126,7 +131,13 @@ public final class Claims {
         if (record.hostedBy(directory.self())) {
             host.renounce(record); // prevents a late start of the previous instance
         }
-        boolean comesBack = record.spec().restart() != Restart.TEMPORARY
+        // a claim that has committed late is no crash
+        boolean claimedLate = context.records().rowsDecide()
+                && record.phase() == Phase.STARTING
+                && record.established()
+                && record.hostedBy(directory.self());
+        boolean comesBack = claimedLate
+                || record.spec().restart() != Restart.TEMPORARY
                 || record.phase() == Phase.RELEASED
                 || record.phase() == Phase.PASSIVE;
         if (!comesBack) {

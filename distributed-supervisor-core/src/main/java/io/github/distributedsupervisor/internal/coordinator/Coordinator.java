@@ -336,7 +336,12 @@ public final class Coordinator {
                 replyTo.accept(NodeReply.RETRY); // the record comes from a backup, or from the other side of a split
             } else if (start != null && !meant) {
                 replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
-            } else if (incarnation != 0 && record.incarnation() != incarnation) {
+            } else if (incarnation != 0
+                    && record.incarnation() != incarnation
+                    && !(meant
+                            && !record.live()
+                            && context.records().rowsDecide())) { // a removal through the row raises it
+
                 replyTo.accept(NodeReply.NONE);
             } else if (meant && record.onlyFailedToStart()) {
                 records.write(record, record.terminated(time.epochMillis()), replyTo);

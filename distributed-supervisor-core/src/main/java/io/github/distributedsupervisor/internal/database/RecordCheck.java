@@ -114,6 +114,7 @@ final class RecordCheck {
         return self.isListed()
                 && !self.row().marked()
                 && !guard.isAdmitted()
+                && !guard.isWithActiveNode()
                 && self.rows() != Standing.Rows.UNWANTED
                 && guard.members().peers().stream()
                         .noneMatch(peer -> self.row().lists(peer.id()) && peer.rows() == Standing.Rows.UNWANTED);

@@ -79,6 +79,10 @@ final class RowSwitch {
         if (newest.marked() && !list.marked()) {
             LOG.info("the rows in the database own the children, so sleeping children take no memory");
         } else if (isOverdue()) {
+            LOG.warn(
+                    "the switch to cluster.records=database is tried again, because a node has not saved its records in time: {}",
+                    Objects.requireNonNullElse(
+                            context.records().storeReport().problem(), "see the logs of the other nodes"));
             notBeforeMillis = context.time().millis() + 2 * LEASES_OF_PAUSE * list.leaseMillis();
         }
         list = newest;
@@ -98,7 +102,11 @@ final class RowSwitch {
             pausedMillis =
                     Objects.requireNonNullElse(pausedMillis, context.time().millis());
             if (guard.inTermOf(list, records::pause)) {
-                begin(Step.SAVING, guard.setup.sync().flush());
+                begin(
+                        Step.SAVING,
+                        context.threads()
+                                .timer()
+                                .limit(guard.setup.sync().flush(), LEASES_OF_PAUSE * list.leaseMillis()));
             }
         } else if (step == Step.SAVING) {
             step = Step.READY;

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.decisions.Declarations;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ public final class DeclarationWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclarationWatch.class);
     private static final int AT_ONCE = 32;
+    private static final int MOST_WATCHED = 5_000;
     private static final long READ_MILLIS = 5_000;
     private static final long BEFORE_START_MILLIS = 2_500;
 
@@ -64,6 +67,7 @@ public final class DeclarationWatch {
     private final Map<String, Long> watched = new ConcurrentHashMap<>();
 
     private final NavigableMap<String, SpecDifference> findings = new ConcurrentSkipListMap<>();
+    private final AtomicBoolean updated = new AtomicBoolean();
     private final Set<String> due = new LinkedHashSet<>();
     private final Set<String> dueAtSweep = new HashSet<>();
     private final Set<String> underWay = new HashSet<>();
@@ -128,6 +132,14 @@ public final class DeclarationWatch {
         if (!names.isEmpty()) {
             thread.execute(() -> examine(names));
         }
+    }
+
+    /** Gets records of the table, which come again later. Returns whether updates get on, so that more can follow at once. */
+    public boolean seeSleeping(List<ChildRecord> records) {
+        if (watched.size() < MOST_WATCHED) {
+            see(records);
+        }
+        return updated.getAndSet(false) && watched.size() < MOST_WATCHED / 2;
     }
 
     private boolean hasNews(ChildRecord record) {
@@ -264,6 +276,12 @@ public final class DeclarationWatch {
                                 return apply(record, change);
                             }
                             report(name, verdict.finding());
+                            if (record.phase() == Phase.PASSIVE
+                                    && context.records().rowsDecide()
+                                    && watched.size() > MOST_LISTED) {
+                                watched.remove(name); // there can be millions of them
+                                findings.remove(name);
+                            }
                             return CompletableFuture.completedFuture(rules.complete() == poll.complete());
                         },
                         thread);
@@ -276,6 +294,7 @@ public final class DeclarationWatch {
                         (reply, failure) -> {
                             if (failure == null && reply.status() == NodeReply.Status.OK) {
                                 findings.remove(record.name());
+                                updated.set(true);
                                 logChange(record.spec(), change);
                             } else if (failure != null || reply.status() == NodeReply.Status.DECLINED) {
                                 report(

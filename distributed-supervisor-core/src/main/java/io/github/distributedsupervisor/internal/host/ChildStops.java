@@ -314,12 +314,15 @@ public final class ChildStops {
     UnaryOperator<ChildRecord> releaseAfterFencing(HostedChild child, byte @Nullable [] state) {
         UnaryOperator<ChildRecord> released =
                 unlessFinished(child, record -> record.released(null, state, time.epochMillis()));
-        return record -> record.host() == null || record.phase() == Phase.STOPPING ? record : released.apply(record);
+        return record -> record.host() == null || record.phase() == Phase.STOPPING
+                ? record.withSpec(record.spec())
+                : released.apply(record);
     }
 
     private void passivate(HostedChild child) {
         stop(child, StopReason.PASSIVATED, null, child.record().spec().shutdown(), () -> {}, stopped -> {
-            UnaryOperator<ChildRecord> asleep = record -> record.passive(stopped.state(), time.epochMillis());
+            UnaryOperator<ChildRecord> asleep =
+                    record -> record.passive(stopped.state(), time.millis() - child.touchedMillis, time.epochMillis());
             host.abandoned.afterItsEnd(
                     child, () -> host.change(child, unlessFinished(child, asleep), () -> host.forget(child, null)));
         });

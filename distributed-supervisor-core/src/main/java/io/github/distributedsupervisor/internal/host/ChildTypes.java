@@ -92,6 +92,7 @@ public final class ChildTypes {
     public boolean postponesExpiry(StoredSpec spec) {
         StoredSpec wanted = declared.getOrDefault(spec.name(), onDemand(spec.name()));
         return wanted != null
+                && wanted.type().equals(spec.type())
                 && spec.notes().origin().isDeployed()
                 && (wanted.notes().expireMillis() == 0
                         || wanted.notes().expireMillis() > spec.notes().expireMillis());

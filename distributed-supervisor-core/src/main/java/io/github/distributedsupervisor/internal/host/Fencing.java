@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,10 +111,23 @@ public final class Fencing {
         if (host.writer.records.rowsDecide()
                 && child.record().spec().restart() != Restart.TEMPORARY
                 && child.supersede()) {
-            host.change(child, host.stops.releaseAfterFencing(child, state), () -> {
-                if (child.stored) {
-                    saved.accept(child.name);
-                }
+            child.inTurn(() -> {
+                ChildRecord released = Registry.resultOf(
+                        child.record(),
+                        host.stops.releaseAfterFencing(child, state).apply(child.record()));
+                child.recorded(released, host.catalog());
+                // not through the map, so that this node learns whether the next instance has the state
+                var unused = host.writer
+                        .records
+                        .whenStored(released)
+                        .thenAcceptAsync(
+                                stored -> {
+                                    if (stored) {
+                                        saved.accept(child.name);
+                                    }
+                                },
+                                threads.control());
+                child.turnIsOver();
             });
         }
     }

@@ -325,7 +325,12 @@ public record ChildRecord(
 
     /** Puts the child to sleep until the next message. */
     public ChildRecord passive(byte @Nullable [] newState, long now) {
-        long since = spec.notes().expireMillis() == 0 ? now : now - spec.passivateMillis();
+        return passive(newState, 0, now);
+    }
+
+    /** @param idleMillis for how long it has been idle, which counts towards its expiry */
+    public ChildRecord passive(byte @Nullable [] newState, long idleMillis, long now) {
+        long since = spec.notes().expireMillis() == 0 ? now : now - Math.min(idleMillis, spec.passivateMillis());
         return change(Phase.PASSIVE, null, null, since)
                 .with(incarnation, established, newState != null ? newState : state, historyOfLeaving(now));
     }

@@ -51,6 +51,11 @@ public final class RecordMerge {
                 : existing;
     }
 
+    /** Whether one of two records was taken through its row. */
+    public static boolean wasTaken(@Nullable ChildRecord existing, ChildRecord merging) {
+        return merging.revision() >= Records.LEAP || (existing != null && existing.revision() >= Records.LEAP);
+    }
+
     /** Whether a merge has given the record its numbers. */
     public static boolean hasRenumbered(ChildRecord record) {
         return record.changeId().getLeastSignificantBits() == record.incarnation();

@@ -19,7 +19,7 @@ public final class RecordMergePolicy
 
     private static final String QUORUM = "distributed-supervisor.quorum";
 
-    /** Present in the context of a member when the rows own the children. */
+    /** With the name of a map, a key in the context of a member while rows own its children. */
     static final String HINTS = "distributed-supervisor.hints";
 
     private transient @Nullable HazelcastInstance hazelcast;
@@ -51,7 +51,10 @@ public final class RecordMergePolicy
                     : existing.getRawValue(); // unchanged, so that the merge of the other records continues
         }
         RegistryMap.changed(hazelcast, smaller.name());
-        if (hazelcast != null && hazelcast.getUserContext().containsKey(HINTS)) {
+        // Hazelcast does not tell the map, and another supervisor of this member may keep its records in memory
+        if (hazelcast != null
+                && RecordMerge.wasTaken(larger, smaller)
+                && hazelcast.getUserContext().keySet().stream().anyMatch(key -> key.startsWith(HINTS))) {
             return new RecordValue(RecordMerge.ofHints(larger, smaller));
         }
         boolean quorum = hazelcast != null && hazelcast.getUserContext().containsKey(QUORUM);

@@ -16,6 +16,9 @@ public interface Records extends RecordChanges {
     /** How long the record of a removed child is kept. */
     long TOMBSTONE_MILLIS = 3_600_000;
 
+    /** What a take adds to the revision when the rows own the children. */
+    long LEAP = 1_000_000_000;
+
     /**
      * What the owner of a record must see when it applies a change. Otherwise the change is not applied. The owner is
      * the member that has the partition of the record.

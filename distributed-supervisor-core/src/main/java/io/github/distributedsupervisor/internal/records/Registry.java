@@ -28,6 +28,7 @@ public final class Registry {
     private final GridRecords grid;
     private final ManyRecords all;
     private final int backups;
+    private final String supervisor;
     private final RegistryMap.Changes changes;
     private long changesTaken;
 
@@ -42,6 +43,7 @@ public final class Registry {
      */
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
         this.hazelcast = place.hazelcast();
+        this.supervisor = place.supervisor();
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), place.stored());
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
@@ -138,7 +140,7 @@ public final class Registry {
 
     /** Sets whether the entries are only hints in the next merge of a split cluster. */
     public void mergesHints(boolean hints) {
-        hazelcast.getUserContext().compute(RecordMergePolicy.HINTS, (key, before) -> hints ? key : null);
+        hazelcast.getUserContext().compute(RecordMergePolicy.HINTS + supervisor, (key, before) -> hints ? key : null);
     }
 
     /** About how many bytes of this member's heap the records and their backups take. May block. */

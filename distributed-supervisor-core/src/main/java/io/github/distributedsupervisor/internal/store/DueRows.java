@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.internal.store;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +32,16 @@ final class DueRows {
 
     private static final long MOST_BYTES = 8 << 20;
     private static final long UNREADABLE_MILLIS = 600_000;
+    private static final int SWEEPS_PUT_OFF = 15;
 
     private final RowParts parts;
     private final Rows rows;
+    private final LimitedWarnings warnings;
 
     DueRows(RowParts parts) {
         this.parts = parts;
         this.rows = parts.rows();
+        this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
     }
 
     /** Loads the sleeping children that are due soon. The coordinator then wakes or removes them. */
@@ -44,18 +50,26 @@ final class DueRows {
         Map<String, RowTable.Head> due = own(Phase.PASSIVE, RowRules.NOT_SET + 1, parts.horizon(), most);
         boolean full = due.size() == Rows.PAGE;
         AtomicLong bytes = new AtomicLong();
+        Predicate<ChildRecord> mustWait = parts.node().mustWait();
         for (ChildRecord waiting : parts.map().named(due.keySet())) {
             if (waiting.revision()
                             >= Objects.requireNonNull(due.get(waiting.name())).revision()
-                    && parts.needsEntry(waiting)) {
+                    && parts.needsEntry(waiting)
+                    && !mustWait.test(waiting)) {
                 due.remove(waiting.name());
             }
         }
         rows.load(List.copyOf(due.keySet()), records -> {
-            correct(records, due);
-            List<ChildRecord> needed = records.stream()
+            correct(
+                    records.stream()
+                            .filter(record -> record.unreadable() || !parts.needsEntry(record))
+                            .toList(),
+                    due);
+            Map<Boolean, List<ChildRecord>> byWait = records.stream()
                     .filter(record -> record.phase() == Phase.PASSIVE && parts.needsEntry(record))
-                    .toList();
+                    .collect(Collectors.partitioningBy(mustWait));
+            putOff(byWait.getOrDefault(true, List.of()));
+            List<ChildRecord> needed = byWait.getOrDefault(false, List.of());
             RowRepair.awaitAll(needed.stream()
                     .map(record -> parts.hints().publishOnce(null, record))
                     .toList());
@@ -63,6 +77,24 @@ final class DueRows {
             return bytes.addAndGet(needed.stream().mapToLong(ChildRecord::bytes).sum()) < MOST_BYTES;
         });
         return full && bytes.get() < MOST_BYTES;
+    }
+
+    /** Such children would fill the map, or keep the later ones out of it. */
+    private void putOff(List<ChildRecord> records) {
+        long later = parts.horizon() + SWEEPS_PUT_OFF * parts.sweepMillis();
+        rows.change(
+                records.stream()
+                        .map(record -> new RowTable.Head(record.name(), record.incarnation(), record.revision(), later))
+                        .toList(),
+                RowTable::setDue);
+        parts.node().found(records);
+        records.stream()
+                .filter(record -> !record.spec().runs().isEmpty())
+                .findAny()
+                .ifPresent(record ->
+                        warnings.warn("child '" + record.name() + "' is due, but sleeps on: no node has its type '"
+                                + record.spec().type()
+                                + "', or its required node is away. Start such a node, or terminate the child"));
     }
 
     /** Gives due times to the rows that were written without. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link RowRecords} needs to know about its node. Any thread; no method blocks. */
@@ -46,6 +47,9 @@ public interface RowNode {
     /** Has the coordinator look at names whose entries have come or gone. */
     void check(Collection<String> names);
 
-    /** Shows records that an earlier release may have written, and that do not pass through the map. */
-    void found(List<ChildRecord> records);
+    /** Tells the due children that can neither wake nor be removed for now. */
+    Predicate<ChildRecord> mustWait();
+
+    /** Shows records that do not pass through the map. Returns whether such records are being updated, and more are welcome. */
+    boolean found(List<ChildRecord> records);
 }

@@ -31,6 +31,8 @@ public class RowRecords extends RecordsInMap {
     /** How long a running child waits for the map, so that operators read their own changes. */
     private static final long RUNNING_MILLIS = 100;
 
+    private static final long ROW_MILLIS = 1_500;
+
     /** Counting takes at most a twentieth of the time. */
     private static final int COUNT_PAUSES = 19;
 
@@ -86,6 +88,7 @@ public class RowRecords extends RecordsInMap {
                 }),
                 new Chore("load the children that are due", chores, 2, due::loadDue),
                 new Chore("set the due times of rows", chores, 0, () -> due.fill(Phase.PASSIVE)),
+                new Chore("compare sleeping children with their templates", chores, 2, sleeping::showNext),
                 new Chore("count the sleeping children", chores, COUNT_PAUSES, sleeping::countNext));
         this.rare = List.of(
                 repairOwn,
@@ -112,14 +115,22 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public CompletableFuture<@Nullable ChildRecord> read(String name) {
-        // in an outage, nothing can have been taken that the map does not know of
-        boolean trusted = parts.node().isActive() || writes.isUnavailable();
-        return map.read(name)
-                .thenComposeAsync(
-                        entry -> trusted && entry != null && parts.hasMemberAsHost(entry)
-                                ? CompletableFuture.completedFuture(entry)
-                                : takes.confirm(name, entry),
-                        Runnable::run);
+        return map.read(name).thenComposeAsync(entry -> read(name, entry), Runnable::run);
+    }
+
+    /** The entry is enough for a child of this node. For a child of another member, it must do when the database is silent. */
+    private CompletableFuture<@Nullable ChildRecord> read(String name, @Nullable ChildRecord entry) {
+        ChildRecord own = parts.node().hosted(name);
+        if (entry != null
+                && own != null
+                && own.incarnation() == entry.incarnation()
+                && parts.node().isActive()) {
+            return CompletableFuture.completedFuture(entry);
+        }
+        CompletableFuture<@Nullable ChildRecord> valid = takes.confirm(name, entry);
+        return entry != null && entry.established() && parts.hasMemberAsHost(entry)
+                ? timer.limit(valid, ROW_MILLIS).exceptionallyAsync(unknown -> entry, Runnable::run)
+                : valid;
     }
 
     @Override

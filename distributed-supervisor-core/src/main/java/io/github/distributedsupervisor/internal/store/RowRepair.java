@@ -169,7 +169,9 @@ final class RowRepair {
         if (!entry.live() || entry.unreadable()) {
             return true;
         }
-        if (entry.hostedBy(node.self()) ? node.hosted(entry.name()) != null : parts.hasMemberAsHost(entry)) {
+        if (entry.hostedBy(node.self())
+                ? node.hosted(entry.name()) != null
+                : entry.established() && parts.hasMemberAsHost(entry)) {
             return false; // its host knows
         }
         Group list = node.list();

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 public class RowRules {
 
     /** What a take adds to the revision. No host makes so many changes that its row does not have. */
-    public static final long LEAP = 1_000_000_000;
+    public static final long LEAP = Records.LEAP;
+
+    /** Begins a row with as many leaps as the number of the term, which grows by one each second, so that it also covers an earlier namesake in a backup. */
+    private static final long FIRST_REVISION = 1_000;
 
     /** The due time of a row whose child is awake, or that was written without one. */
     static final long NOT_SET = 0;
@@ -64,7 +67,7 @@ public class RowRules {
     public ChildRecord taken(@Nullable ChildRecord before, ChildRecord update, long lowestIncarnation) {
         boolean removes = before != null && before.live() && !update.live();
         return update.numbered(
-                (before == null ? 0 : before.revision()) + LEAP,
+                (before == null ? lowestIncarnation * FIRST_REVISION : before.revision()) + LEAP,
                 update.changeId(),
                 removes ? Math.max(update.incarnation() + 1, lowestIncarnation) : update.incarnation());
     }

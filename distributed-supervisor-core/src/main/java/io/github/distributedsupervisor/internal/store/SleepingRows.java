@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ final class SleepingRows implements SleepingChildren {
 
     private static final int MOST_IN_TOTAL = 100_000;
     private static final int COUNTED_AT_ONCE = 10_000;
+    private static final int MOST_SHOWN = 100;
+    private static final long SHOWN_BYTES = 256 << 10;
 
     /** The coordinator of this name counts. */
     private static final String COUNTER = "sleeping";
@@ -27,6 +30,8 @@ final class SleepingRows implements SleepingChildren {
 
     private String countedUpTo = "";
     private boolean hurries;
+    private String shownUpTo = "";
+    private int shownAtOnce = 1;
     private volatile @Nullable Map<String, Long> complete;
     private volatile Map<String, Long> partial = Map.of();
 
@@ -74,7 +79,7 @@ final class SleepingRows implements SleepingChildren {
 
     /** Counts the next rows. Returns whether more should follow soon, because the numbers are outdated. One thread at a time. */
     boolean countNext() {
-        if (!parts.inPartitions(parts.node().ownPartitions()).test(COUNTER)) {
+        if (!isInCharge()) {
             complete = null;
             beginRound();
             return false;
@@ -92,6 +97,28 @@ final class SleepingRows implements SleepingChildren {
             return false;
         }
         return hurries || changed.get();
+    }
+
+    /** Shows the node the next few records, so that all follow a changed template in the end. One thread at a time. */
+    boolean showNext() {
+        if (!isInCharge()) {
+            return false;
+        }
+        List<String> names = names(Filter.ALL, shownUpTo, shownAtOnce);
+        shownUpTo = names.size() < shownAtOnce ? "" : names.get(names.size() - 1);
+        AtomicLong bytes = new AtomicLong(1);
+        AtomicBoolean more = new AtomicBoolean();
+        rows.load(names, records -> {
+            records.forEach(record -> bytes.addAndGet(record.bytes()));
+            more.compareAndSet(false, parts.node().found(records));
+            return true;
+        });
+        shownAtOnce = (int) Math.max(1, Math.min(MOST_SHOWN, SHOWN_BYTES * names.size() / bytes.get()));
+        return more.get();
+    }
+
+    private boolean isInCharge() {
+        return parts.inPartitions(parts.node().ownPartitions()).test(COUNTER);
     }
 
     private void beginRound() {

@@ -65,7 +65,6 @@ public enum Mitigation {
     ENTRY_COVERS(Mode.ROWS, null, "a take does not continue from an entry that is behind its row"),
     ENTRY_AHEAD(Mode.ROWS, null, "a take continues from an entry that is ahead of its row"),
     WAIT_FOR_HOST(Mode.ROWS, null, "a child with a host is taken only when that cannot run it any more"),
-    LATE_TAKE(Mode.ROWS, null, "a node starts nothing that it has taken before it was dropped"),
     SAVE_COVERS(Mode.ROWS, null, "a host replaces only a row that its record covers"),
     SAVE_NEVER_INSERTS(Mode.ROWS, null, "a host's save does not create a row"),
     ROW_CONFIRMS(Mode.ROWS, null, "only a changed row confirms a save"),

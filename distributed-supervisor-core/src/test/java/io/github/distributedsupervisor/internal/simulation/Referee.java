@@ -255,6 +255,10 @@ final class Referee {
         }
     }
 
+    boolean mustExist(String name) {
+        return mustRun.contains(name);
+    }
+
     void terminating(String name) {
         ending.add(name);
         mustRun.remove(name);

@@ -226,7 +226,16 @@ final class SimulatedClients {
 
     /** Wakes the child, as a waiting message does. */
     void wake(String name) {
-        request(new ChildRequest.Wake(name, null), name, simulation.now() + PATIENCE, status -> {});
+        boolean existed = simulation.mode == Mode.ROWS
+                && simulation.database.row().marked()
+                && simulation.referee.mustExist(name);
+        request(
+                new ChildRequest.Wake(name, null),
+                name,
+                simulation.now() + PATIENCE,
+                status -> simulation.referee.check(
+                        status != Status.NONE || !existed || !simulation.referee.mustExist(name),
+                        () -> "a caller was told that there is no " + name));
     }
 
     private void operate(String name) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.RegistryMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,6 +208,7 @@ final class SimulatedCluster {
                 continue;
             }
             ChildRecord merged = owner.records().sleeping().isPresent()
+                            && RecordMerge.wasTaken(owner.store().read(record.name()), record)
                     ? owner.store().mergeHint(record)
                     : owner.store()
                             .merge(

@@ -262,12 +262,7 @@ final class SimulatedNode {
                         simulation.databaseFaults.successors(),
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
-                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
-                    @Override
-                    public synchronized boolean hasLostNewMember(long since, Set<String> earlier, Set<String> members) {
-                        return super.hasLostNewMember(since, earlier, members) && simulation.uses(Mitigation.LATE_TAKE);
-                    }
-                };
+                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own);
             }
         };
     }

@@ -1,0 +1,179 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static io.github.distributedsupervisor.internal.simulation.RowScript.LEASE;
+import static io.github.distributedsupervisor.internal.simulation.RowScript.NAME;
+import static io.github.distributedsupervisor.internal.simulation.RowScript.TOLERANCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** For each rule of the rows that random faults rarely need, a script that holds with it and fails without. */
+class RowRulesTest {
+
+    private static void needs(Mitigation rule, String failure, Consumer<RowScript> script) {
+        script.accept(new RowScript());
+        assertThatThrownBy(() -> script.accept(new RowScript(rule))).hasMessageContaining(failure);
+    }
+
+    @Test
+    void standbyLeavesRunningChildrenAloneForTheTolerance() {
+        needs(Mitigation.REST_OF_TOLERANCE, "two instances", script -> {
+            SimulatedNode first = script.add();
+            script.startAwake(first);
+            SimulatedNode standby = script.simulation.newNode(0);
+            script.isolate(standby);
+            script.add(standby);
+
+            script.database.cutOff(first);
+            script.run(2 * TOLERANCE);
+
+            assertThat(script.last().node()).isSameAs(standby);
+        });
+    }
+
+    @Test
+    void lateSaveBringsNoChildBackWhoseRowWasDeleted() {
+        needs(Mitigation.SAVE_NEVER_INSERTS, "the row", script -> {
+            SimulatedNode node = script.add();
+            script.startAwake(node);
+            ChildRecord running = script.row();
+            script.terminate(node);
+            script.run(Duration.ofMinutes(50).toMillis());
+            assertThat(script.database.hasTombstone(NAME)).isTrue();
+            script.run(Duration.ofMinutes(12).toMillis());
+
+            script.await(node.records().whenStored(running));
+
+            assertThat(script.row()).as("the row").isNull();
+        });
+    }
+
+    @Test
+    void terminationThatOnlyTheMapHasOutlivesItsHost() {
+        needs(Mitigation.EVICT_SAVED, "terminated", script -> {
+            SimulatedNode host = script.add();
+            script.add();
+            script.startAwake(host);
+            script.database.cutOff(host);
+            script.run(3 * LEASE);
+            script.terminate(host);
+            script.run(2 * LEASE);
+
+            script.simulation.end(host, 0);
+            script.run(TOLERANCE);
+
+            assertThat(script.database.hasTombstone(NAME)).as("terminated").isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TAKE_LEAPS", "ROW_CONFIRMS"})
+    void changeOfAFormerHostFailsAfterATake(Mitigation rule) {
+        needs(rule, "confirmed", script -> {
+            SimulatedNode node = script.add();
+            script.startAsleep(node);
+            ChildRecord asleep = script.row();
+            script.await(node.records().compareAndSet(asleep, asleep.pinned(null)));
+
+            Outcome late = script.await(node.records().save(asleep, asleep.checkpointed(new byte[Long.BYTES])));
+
+            assertThat(late.stored()).as("confirmed").isFalse();
+            assertThat(script.row().spec().pin()).isNull();
+        });
+    }
+
+    @Test
+    void droppedNodeTakesNothing() {
+        needs(Mitigation.TAKE_IN_TERM, "host", script -> {
+            SimulatedNode dropped = script.add();
+            script.add();
+            script.startAsleep(dropped);
+            script.database.cutOff(dropped);
+            script.isolate(dropped);
+            script.run(TOLERANCE);
+            script.database.reconnect();
+            script.run(LEASE);
+
+            script.await(
+                    dropped.records().compareAndSet(script.row(), script.row().claimedBy(dropped.id(), 0)));
+
+            assertThat(script.row().host()).as("host").isNull();
+        });
+    }
+
+    @Test
+    void sleepingChildrenStayInMemoryForAnOldNode() {
+        needs(Mitigation.MARK_WITH_ALL, "what the old node reads", script -> {
+            SimulatedNode old = script.add(script.oldNode());
+            script.startAsleep(old);
+            script.add();
+            script.simulation.grid.demote(old, () -> {});
+            script.run(TOLERANCE);
+
+            assertThat(script.await(old.records().read(NAME)))
+                    .as("what the old node reads")
+                    .isNotNull();
+        });
+    }
+
+    @Test
+    void oldNodeStaysAStandbyBesideAMarkedList() {
+        needs(Mitigation.OLD_STAYS_OUT, "is active", script -> {
+            SimulatedNode old = script.oldNode();
+            script.add();
+            script.add(old);
+
+            assertThat(old.authority().role().orElseThrow().reason())
+                    .contains("is a standby", "cluster.records=database");
+        });
+    }
+
+    @Test
+    void childThatADroppedOldNodeHasWokenDoesNotWakeAgain() {
+        needs(Mitigation.MARK_AFTER_WAIT, "two instances", script -> {
+            SimulatedNode old = script.add(script.oldNode());
+            SimulatedNode updated = script.add();
+            script.startAsleep(old);
+            script.database.cutOff(old);
+            script.wake(old);
+            script.run(500);
+            script.isolate(old);
+            updated.store().clear(name -> true); // a backup that has missed the waking
+
+            for (int call = 0; call < 50; call++) {
+                script.run(100);
+                script.wake(updated);
+            }
+
+            assertThat(script.last().node()).isSameAs(updated);
+        });
+    }
+
+    @Test
+    void markWaitsForAClaimThatTheDatabaseRefuses() {
+        needs(Mitigation.MARK_WHEN_SAVED, "marked", script -> {
+            SimulatedNode old = script.add(script.oldNode());
+            SimulatedNode updated = script.add();
+            script.startAsleep(updated);
+            script.simulation.store.refused = NAME;
+            script.wake(updated);
+            script.run(500);
+
+            old.drain();
+            script.run(2 * TOLERANCE);
+            assertThat(script.database.row().marked()).as("marked").isFalse();
+            assertThat(script.add().isActive()).isTrue();
+            script.simulation.store.refused = null;
+            script.run(2 * TOLERANCE);
+
+            assertThat(script.database.row().marked()).isTrue();
+        });
+    }
+}
