@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,7 +50,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 abstract class DatabaseModeContract {
 
     private static final String ELSEWHERE = "0123456789abcdef@<b>elsewhere</b>:5701";
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    
+/** With rows, a standby replaces a silent list after three leases, so these must outlast the questions to it. */
+private static final long OTHER_LEASE_MILLIS = RecordsUnderTest.IN_DATABASE ? 19_000 : 3_000;
+
+private static final long TAKEOVER_MILLIS = RecordsUnderTest.IN_DATABASE ? 3 * OTHER_LEASE_MILLIS : 120_000;
+private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final TestDatabase database = database();
     private final String cluster = UUID.randomUUID().toString();
@@ -73,7 +79,7 @@ abstract class DatabaseModeContract {
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .properties(database.mode(cluster))
-                .properties("distributed-supervisor.cluster.port=" + port)
+                .properties("distributed-supervisor.cluster.port=" + port, RecordsUnderTest.SETTING)
                 .properties(properties)
                 .run();
         started.add(context);
@@ -122,9 +128,13 @@ abstract class DatabaseModeContract {
 
     /** Changes the list as nodes of another cluster would. */
     private void list(String nodes) {
-        String sql = "UPDATE supervisor_group SET nodes = ?, term = term + 1, lease_millis = 3000,"
+list(nodes, 3_000);
+}
+
+private void list(String nodes, long leaseMillis) {
+        String sql = "UPDATE supervisor_group SET nodes = ?, term = term + 1, lease_millis = ?,"
                 + " tolerance_millis = 120000 WHERE cluster_name = ?";
-        assertThat(database.sql().update(sql, nodes, cluster)).isOne();
+        assertThat(database.sql().update(sql, RecordsUnderTest.EMPTY_LIST + nodes, leaseMillis, cluster)).isOne();
     }
 
     private void awaitWork(ConfigurableApplicationContext node) {
@@ -151,7 +161,7 @@ abstract class DatabaseModeContract {
         assertThat(database.sql()
                         .queryForList(
                                 "SELECT nodes FROM supervisor_group WHERE cluster_name = ?", String.class, cluster))
-                .containsExactly("", "");
+                .containsExactly(RecordsUnderTest.EMPTY_LIST, RecordsUnderTest.EMPTY_LIST);
         DistributedSupervisor again = start(further).getBean("rooms", DistributedSupervisor.class);
         assertThat(again.<Integer>call("ann", "size")).isEqualTo(7);
     }
@@ -165,9 +175,7 @@ abstract class DatabaseModeContract {
                                 "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes)"
                                         + " VALUES (?, 'default', '')",
                                 cluster));
-        list(ELSEWHERE);
-
-        ConfigurableApplicationContext node = startWithConsole();
+        list(ELSEWHERE, OTHER_LEASE_MILLIS); ConfigurableApplicationContext node = startWithConsole();
 
         String role = "$.components.distributedSupervisor.details.default.role.";
         assertThat(text(node, "/actuator/health", "$.status")).isEqualTo("STANDBY");
@@ -178,7 +186,7 @@ abstract class DatabaseModeContract {
             assertThat(text(node, path, "$.role.kind")).isEqualTo("STANDBY");
             assertThat(text(node, path, "$.role.activeNodes[0]")).isEqualTo("<b>elsewhere</b>:5701");
             assertThat(Long.parseLong(text(node, path, "$.role.remainingMillis")))
-                    .isBetween(60_000L, 120_000L);
+                    .isBetween(TAKEOVER_MILLIS / 2, TAKEOVER_MILLIS);
             assertThat(text(node, path, "$.nodes[0].local")).isEqualTo("true");
         }
         MeterRegistry meters = node.getBean(MeterRegistry.class);
@@ -213,7 +221,7 @@ abstract class DatabaseModeContract {
     void operatorSwitchesStoredChildrenToTheModeInTheConsole() throws Exception {
         StoreContexts.runner().withPropertyValues(database.mode(cluster)).run(tables -> {});
         ConfigurableApplicationContext before = start(
-                "distributed-supervisor.cluster.type=network",
+                "distributed-supervisor.cluster.type=network", "distributed-supervisor.cluster.records=memory",
                 "distributed-supervisor.cluster.lock-directory=",
                 "distributed-supervisor.cluster.members=127.0.0.1:" + port);
         awaitWork(before);

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,7 +36,9 @@ abstract class GuestContract {
     /** The default of {@code store.max-connections}, and the pool of the application. */
     static final int CONNECTIONS_OF_NODE = 5 + Replica.POOL;
 
-    private static final Duration LOCKED = Duration.ofSeconds(Long.getLong("guest.lock-seconds", 80));
+    private static final int TERMINATED = 10;
+private static final int SLEEPER = 11;
+private static final Duration LOCKED = Duration.ofSeconds(Long.getLong("guest.lock-seconds", 80));
 
     private final List<Replica> replicas = new ArrayList<>();
 
@@ -80,6 +83,7 @@ abstract class GuestContract {
         List<Replica> both = List.of(start(database, properties), start(database, properties));
         both.forEach(each -> each.awaitActiveAmong(2));
         both.get(0).startCounters(counters);
+assertThat(admin("shop").sql().queryForList("SELECT nodes FROM supervisor_group WHERE nodes LIKE '~rows %'")).as("marked lists").hasSize(RecordsUnderTest.IN_DATABASE ? 1 : 0);
         return both;
     }
 
@@ -129,11 +133,21 @@ abstract class GuestContract {
     void restoreUnderRunningNodesIsNoticedAndRepaired(String tables, CapturedOutput output) throws Exception {
         TestDatabase database = create("shop");
         List<Replica> nodes = startTwo(database, 11);
-        dump("shop", tables);
+        if (RecordsUnderTest.IN_DATABASE) {
+ nodes.get(0).startSleepyCounter(SLEEPER);
+ nodes.get(0).add(SLEEPER, 1);
+ nodes.get(0).awaitEvicted(SLEEPER);
+}
+dump("shop", tables);
         IntStream.range(0, 10).forEach(counter -> nodes.get(0).add(counter, 100));
-        nodes.get(0).supervisor.terminateChild("counter-10");
+        nodes.get(0).supervisor.terminateChild("counter-" + TERMINATED);
+if (RecordsUnderTest.IN_DATABASE) {
+ nodes.get(0).add(SLEEPER, 100);
+ IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
+}
+String inMemory = RecordsUnderTest.IN_DATABASE ? " WHERE child_name LIKE 'counter-_'" : "";
         String versions =
-                "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child ORDER BY child_name";
+                "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child" + inMemory + " ORDER BY child_name";
         await().during(Duration.ofSeconds(4)).until(() -> !output.getAll().contains("went back"));
         List<Map<String, Object>> before = database.sql().queryForList(versions);
 
@@ -148,21 +162,34 @@ abstract class GuestContract {
                 .hasSizeGreaterThan(tables.isEmpty() ? 1 : 0)
                 .allSatisfy(node -> assertThat(node.health()).contains("STORE_BEHIND", "went back")));
         assertThat(output).containsPattern("ERROR.*went back");
+if (RecordsUnderTest.IN_DATABASE) {
+ assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
+ assertRestingCountersAreThoseOfTheDump(nodes.get(1));
+}
         for (Replica node : nodes) {
             node.kill();
         }
         nodes.forEach(Replica::close);
         Replica next = start(database);
         assertThat(IntStream.range(0, 10).map(counter -> next.add(counter, 0))).containsOnly(100);
-        assertThat(next.supervisor.whereis("counter-10")).isEmpty();
-    }
+        if (RecordsUnderTest.IN_DATABASE) {
+ assertRestingCountersAreThoseOfTheDump(next);
+} else {
+ assertThat(next.supervisor.whereis("counter-" + TERMINATED)).isEmpty();
+}
+}
+
+private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
+ assertThat(node.add(SLEEPER, 0)).isOne();
+ assertThat(node.add(TERMINATED, 0)).isZero();
+}
 
     @Test
     void restoreIsAlsoRepairedWithoutTheDatabaseMode() {
         TestDatabase database = create("shop");
         Replica node = start(
                 database,
-                "distributed-supervisor.cluster.type=network",
+                "distributed-supervisor.cluster.type=network", "distributed-supervisor.cluster.records=memory",
                 "distributed-supervisor.cluster.lock-directory=",
                 "distributed-supervisor.cluster.name=" + UUID.randomUUID());
         dump("shop", "");
@@ -196,7 +223,7 @@ abstract class GuestContract {
         restore("shop");
         Replica elsewhere = start(database, "distributed-supervisor.cluster.lock-directory=" + otherMachine);
         assertThat(elsewhere.role().reason()).contains("standby", "backup", "acceptLostNodes");
-        database.sql().update("UPDATE supervisor_group SET nodes = '', term = term + 1");
+        database.sql().update("UPDATE supervisor_group SET nodes = ?, term = term + 1", RecordsUnderTest.EMPTY_LIST);
         elsewhere.awaitActiveAmong(1);
         assertThat(elsewhere.add(0, 0)).isEqualTo(5);
     }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "mariadb.url", matches = ".+")
 class MariaDbGuestIT extends GuestContract {
 
-    private final TestDatabase root = TestDatabase.mariadb();
+    private static final String SCHEMA_RIGHTS = RecordsUnderTest.IN_DATABASE ? "CREATE, ALTER, INDEX" : "CREATE";
+
+private final TestDatabase root = TestDatabase.mariadb();
 
     @TempDir
     private Path folder;
@@ -27,7 +30,7 @@ class MariaDbGuestIT extends GuestContract {
                         "DROP DATABASE IF EXISTS " + name,
                         "CREATE DATABASE " + name,
                         "CREATE USER IF NOT EXISTS shop",
-                        "GRANT CREATE, SELECT, INSERT, UPDATE, DELETE ON " + name + ".* TO shop")
+                        "GRANT " + SCHEMA_RIGHTS + ", SELECT, INSERT, UPDATE, DELETE ON " + name + ".* TO shop")
                 .forEach(root.sql()::execute);
         allowConnections(100);
         return new TestDatabase(admin(name).url(), "shop", "");

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import java.util.Map;
+import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -78,7 +80,8 @@ final class Replica implements AutoCloseable {
                 })
                 .properties(database.mode("shop"))
                 .properties(
-                        "spring.datasource.hikari.maximum-pool-size=" + POOL,
+                        RecordsUnderTest.SETTING,
+"spring.datasource.hikari.maximum-pool-size=" + POOL,
                         "distributed-supervisor.rebalance.stable-after=1h",
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))
@@ -95,7 +98,17 @@ final class Replica implements AutoCloseable {
         supervisor.startChild(ChildSpec.of("counter").name("counter-" + number));
     }
 
-    int add(int counter, int amount) {
+    void startSleepyCounter(int number) {
+ supervisor.startChild(ChildSpec.of("counter").name("counter-" + number).passivateAfter(Duration.ofMillis(200)));
+}
+
+/** Waits until only the table has the record of a counter. */
+void awaitEvicted(int counter) {
+ Map<String, ?> map = context.getBean(HazelcastInstance.class).getMap(supervisor.name() + ".children");
+ await().during(Duration.ofSeconds(1)).until(() -> !map.containsKey("counter-" + counter));
+}
+
+int add(int counter, int amount) {
         return supervisor.<Integer>call("counter-" + counter, amount, Duration.ofSeconds(25));
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.deployed;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,7 +55,7 @@ class DeploymentIT {
                 "distributed-supervisor.console.enabled=true",
                 "distributed-supervisor.store.type=jdbc",
                 "distributed-supervisor.store.initialize-schema=always",
-                "distributed-supervisor.cluster.type=database",
+                "distributed-supervisor.cluster.type=database", RecordsUnderTest.SETTING,
                 "distributed-supervisor.cluster.name=" + cluster,
                 "distributed-supervisor.cluster.port=" + (port + all.size())));
         int index = 0;

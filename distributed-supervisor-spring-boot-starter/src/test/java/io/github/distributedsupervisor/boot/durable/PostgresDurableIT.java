@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.durable;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,7 +112,7 @@ class PostgresDurableIT {
     }
 
     private void launch(int index, String compiler, String commands) throws IOException {
-        Process node = new ProcessBuilder(
+        List<String> command = new ArrayList<>(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx384m",
                         "-XX:+UseSerialGC",
@@ -125,12 +127,12 @@ class PostgresDurableIT {
                         "--spring.datasource.username=postgres",
                         "--distributed-supervisor.store.type=jdbc",
                         "--distributed-supervisor.store.initialize-schema=always",
-                        "--distributed-supervisor.min-nodes=2",
+                        
                         "--distributed-supervisor.start-timeout=3m",
                         "--distributed-supervisor.cluster.name=" + cluster,
-                        "--distributed-supervisor.cluster.port=" + (port + index),
-                        "--distributed-supervisor.cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)
-                                + ",127.0.0.1:" + (port + 2))
+                        "--distributed-supervisor.cluster.port=" + (port + index)));
+command.addAll(settingsOfCluster());
+Process node = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .start();
         nodes[index] = node;
@@ -141,7 +143,14 @@ class PostgresDurableIT {
         tell(node, commands);
     }
 
-    private static void tell(Process node, String commands) throws IOException {
+    /** Rows own the children only in the database mode, which has no quorum. */
+private List<String> settingsOfCluster() {
+ return RecordsUnderTest.IN_DATABASE
+  ? List.of("--distributed-supervisor.cluster.type=database", "--" + RecordsUnderTest.SETTING)
+  : List.of("--distributed-supervisor.min-nodes=2", "--distributed-supervisor.cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1) + ",127.0.0.1:" + (port + 2));
+}
+
+private static void tell(Process node, String commands) throws IOException {
         node.getOutputStream().write(commands.getBytes(StandardCharsets.UTF_8));
         node.getOutputStream().flush();
     }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import org.springframework.jms.annotation.JmsListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
@@ -60,6 +61,12 @@ class OncePerClusterBeansTest {
     }
 
     @Test
+void refusesFastFailoverForWhatRunsAllTheTime() {
+ refuses(FastSession.class, "'session'", "has fastFailover, but is not a @Scheduled method");
+ refuses(FastListener.class, "receive", "has fastFailover, but is not a @Scheduled method");
+}
+
+@Test
     void refusesAScheduleThatIsNotValid() {
         refuses(InvalidSchedule.class, "the method send of the bean 'jobs'", "Cron expression");
     }
@@ -263,4 +270,18 @@ class OncePerClusterBeansTest {
             return new Session();
         }
     }
+
+static class FastSession {
+
+@Bean
+@OncePerCluster(fastFailover = true)
+Session session() { return new Session(); }
+}
+
+static class FastListener {
+
+@JmsListener(destination = "orders")
+@OncePerCluster(fastFailover = true)
+void receive() {}
+}
 }

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.github.distributedsupervisor.RecordsUnderTest;
+import io.github.distributedsupervisor.TimeLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.multijvm.faults.JobRuns.Counts;
@@ -29,8 +32,19 @@ class DatabaseJobsIT {
 
     @Test
     void eachRunHappensOnce() throws Exception {
-        try (DatabaseCluster cluster = DatabaseCluster.create("jobs", 2, 20)) {
-            cluster.addJobs();
+ runThroughFaults("jobs", JobNode.Failover.AFTER_LEASE);
+}
+
+@Test
+@EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+void fastFailoverLeavesOnlyShortGaps() throws Exception {
+ Counts counts = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
+ TimeLimits.check("longest gap of a job with fastFailover", counts.longestGap(), Duration.ofSeconds(2));
+}
+
+private Counts runThroughFaults(String name, JobNode.Failover failover) throws Exception {
+        try (DatabaseCluster cluster = DatabaseCluster.create(name, 2, 20)) {
+            cluster.addJobs(failover);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);
@@ -41,7 +55,7 @@ class DatabaseJobsIT {
             }
             runUndisturbed(cluster);
             cluster.judge(ROUNDS);
-            judgeJobs(cluster.processes);
+            return judgeJobs(cluster.processes);
         }
     }
 
@@ -60,7 +74,7 @@ class DatabaseJobsIT {
         cluster.load(victim);
     }
 
-    /** The loser may begin a run until it learns of its drop. The end of that run is not saved, so it is repeated. */
+    /** The loser may begin a run until it learns of its drop. With records in memory, the end of that run is not saved, so it is repeated. */
     private void split(DatabaseCluster cluster) throws Exception {
         runUndisturbed(cluster);
         cluster.network.split(0);
@@ -72,9 +86,9 @@ class DatabaseJobsIT {
     }
 
     /** With ShedLock only a cron expression gives a run a due time, so only those jobs are compared. */
-    private void judgeJobs(FaultCluster processes) throws IOException {
+    private Counts judgeJobs(FaultCluster processes) throws IOException {
         List<Fault> faults = Stream.concat(kills.stream(), drops.stream()).toList();
-        JobRuns runs = JobRuns.read(processes.directory(), faults);
+        JobRuns runs = JobRuns.read(processes.directory(), RecordsUnderTest.IN_DATABASE ? kills : faults);
         Counts once = runs.count(job -> job.startsWith(JobNode.ONCE));
         String name = processes.scenario() + "-runs";
         String verdict = "SCENARIO " + name + " faults=" + faults.size() + " " + once
@@ -90,6 +104,7 @@ class DatabaseJobsIT {
                         .count(job -> job.startsWith(JobNode.ONCE))
                         .overlaps())
                 .isZero();
+return once;
     }
 
     /** Counts both kinds alike: a repeated run is double, and a due time is missed although a late run makes up for it. */

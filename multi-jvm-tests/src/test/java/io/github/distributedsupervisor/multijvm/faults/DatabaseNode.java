@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -24,8 +25,11 @@ import org.springframework.context.support.GenericApplicationContext;
 @EnableAutoConfiguration
 class DatabaseNode {
 
-    /** The system property that adds the jobs of a {@link JobNode}. */
+    /** The system property that adds the jobs of a {@link JobNode}. Its value is their failover. */
     static final String WITH_JOBS = "witness.jobs";
+
+/** The system property that adds {@link Tally} children. */
+static final String WITH_TALLIES = "witness.tallies";
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseNode.class);
 
@@ -47,18 +51,23 @@ class DatabaseNode {
         SpringApplicationBuilder application = new SpringApplicationBuilder(DatabaseNode.class)
                 .initializers((GenericApplicationContext context) ->
                         context.registerBean(NodeServices.class, () -> services));
-        if (Boolean.getBoolean(WITH_JOBS)) {
+        TallyLog tallies = new TallyLog(options.directory(), id);
+if (Boolean.getBoolean(WITH_TALLIES)) {
+ application.initializers((GenericApplicationContext context) -> context.registerBean(DistributedSupervisorCustomizer.class, () -> Tally.onDemand(tallies)));
+}
+String failover = System.getProperty(WITH_JOBS);
+if (failover != null) {
             JobLog log = new JobLog(options.directory().resolve(options.node()).toString());
             application
                     .sources(JobNode.class)
-                    .initializers((GenericApplicationContext context) -> JobNode.register(context, log));
+                    .initializers((GenericApplicationContext context) -> JobNode.register(context, log, JobNode.Failover.valueOf(failover)));
         }
         ConfigurableApplicationContext context = application.run();
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
         HazelcastInstance hazelcast = context.getBean(HazelcastInstance.class);
         NodeCommands common = new NodeCommands(hazelcast, supervisor, points, options.directory(), id);
         DatabaseCommands commands =
-                new DatabaseCommands(common, hazelcast, supervisor, context.getBean(HikariDataSource.class));
+                new DatabaseCommands(common, hazelcast, supervisor, context.getBean(HikariDataSource.class), tallies);
         context.addApplicationListener(new Leaving(commands));
         Answers.serve(line -> line.equals("readiness") ? readiness(context) : commands.answer(line));
     }

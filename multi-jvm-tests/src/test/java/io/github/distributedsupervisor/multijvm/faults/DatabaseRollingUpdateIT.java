@@ -13,12 +13,12 @@ class DatabaseRollingUpdateIT {
                 .as("the jars that .ci/release builds")
                 .isDirectory();
         try (DatabaseCluster cluster = DatabaseCluster.create("rolling-update", 4)) {
-            cluster.processes.useRelease(ClassPaths.LAST_RELEASE);
+            cluster.useRelease(ClassPaths.LAST_RELEASE);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);
             cluster.load(0, 1);
-            cluster.processes.useTheBuild();
+            cluster.useTheBuild();
 
             for (int old = 0; old < 2; old++) {
                 cluster.start(old + 2);

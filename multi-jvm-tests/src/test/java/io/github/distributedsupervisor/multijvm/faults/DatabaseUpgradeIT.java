@@ -25,7 +25,7 @@ class DatabaseUpgradeIT {
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);
 
-            cluster.processes.useTheBuild();
+            cluster.useTheBuild();
             Duration forward = update(cluster, 0, 2);
             cluster.processes.useHazelcast(older);
             Duration back = update(cluster, 2, 4);
@@ -60,14 +60,14 @@ class DatabaseUpgradeIT {
     void switchesTheStoredClusterOfTheReleaseToTheDatabase() throws Exception {
         assertThat(ClassPaths.RELEASE).as("the jars that .ci/release builds").isDirectory();
         try (DatabaseCluster cluster = DatabaseCluster.create("switch", 4, CHILDREN)) {
-            cluster.processes.useRelease(ClassPaths.RELEASE);
+            cluster.useRelease(ClassPaths.RELEASE);
             cluster.startWithAddresses(0, 1);
             assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
             cluster.processes.awaitStatus(0, status -> status.get("nodes") == 2);
             cluster.startChildren(0);
             cluster.load(0, 1);
 
-            cluster.processes.useTheBuild();
+            cluster.useTheBuild();
             long began = System.nanoTime();
             for (int i = 0; i < 2; i++) {
                 cluster.start(2 + i);

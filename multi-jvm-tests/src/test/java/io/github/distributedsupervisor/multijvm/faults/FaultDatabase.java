@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import java.util.List;
 import java.io.IOException;
 
 /** An empty database in the PostgreSQL that {@code .ci/postgresql --namespace} runs in a network namespace. */
 final class FaultDatabase implements AutoCloseable {
 
-    private static final String NAMESPACE = System.getProperty("postgresql.namespace", "");
+    static final String NAMESPACE = System.getProperty("postgresql.namespace", "");
     private static final String NAME = "shop";
 
     private FaultDatabase() {}
@@ -29,9 +30,17 @@ final class FaultDatabase implements AutoCloseable {
         execute(NAME, sql);
     }
 
-    private static void execute(String database, String sql) throws IOException, InterruptedException {
-        FaultNetwork.run(
-                "ip netns exec " + NAMESPACE + " psql -X -v ON_ERROR_STOP=1 -h 127.0.0.1 -p 5432 -U postgres "
+    List<String> query(String sql) throws IOException, InterruptedException {
+ return execute(NAME, sql).lines().toList();
+}
+
+long number(String sql) throws IOException, InterruptedException {
+ return Long.parseLong(query(sql).get(0));
+}
+
+private static String execute(String database, String sql) throws IOException, InterruptedException {
+        return FaultNetwork.run(
+                "ip netns exec " + NAMESPACE + " psql -XAt -v ON_ERROR_STOP=1 -h 127.0.0.1 -p 5432 -U postgres "
                         + database,
                 sql);
     }

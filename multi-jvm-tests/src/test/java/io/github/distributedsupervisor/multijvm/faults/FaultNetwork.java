@@ -227,7 +227,7 @@ final class FaultNetwork implements AutoCloseable {
         run(command, "");
     }
 
-    static void run(String command, String input) throws IOException, InterruptedException {
+    static String run(String command, String input) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
         try (OutputStream out = process.getOutputStream()) {
@@ -237,6 +237,7 @@ final class FaultNetwork implements AutoCloseable {
         if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new IllegalStateException(command + ": " + output.strip());
         }
+return output;
     }
 
     private void remove() {

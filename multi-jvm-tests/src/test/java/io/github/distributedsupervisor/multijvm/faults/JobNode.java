@@ -42,7 +42,9 @@ class JobNode {
 
     private final JobLog log;
 
-    JobNode(JobLog log) {
+    enum Failover { AFTER_LEASE, FAST }
+
+JobNode(JobLog log) {
         this.log = log;
     }
 
@@ -50,18 +52,18 @@ class JobNode {
     public static void main(String[] arguments) throws IOException {
         JobLog log = new JobLog(arguments[0]);
         new SpringApplicationBuilder(JobNode.class)
-                .initializers((GenericApplicationContext context) -> register(context, log))
+                .initializers((GenericApplicationContext context) -> register(context, log, Failover.AFTER_LEASE))
                 .listeners(new Leaving())
                 .run(arguments);
         Answers.serve(question -> ""); // the test has no questions
     }
 
     /** Adds the jobs to an application that has this class among its sources. */
-    static void register(GenericApplicationContext context, JobLog log) {
+    static void register(GenericApplicationContext context, JobLog log, Failover failover) {
         context.registerBean(JobLog.class, () -> log);
         for (int i = 0; i < BEANS; i++) {
             String locked = LOCKED + i;
-            context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
+            if (failover == Failover.FAST) { context.registerBean(ONCE + i, FastJobs.class, () -> new FastJobs(log)); } else { context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log)); }
             context.registerBean(
                     locked,
                     LockedJobs.class,
@@ -130,13 +132,35 @@ class JobNode {
             run();
         }
 
-        private void run() {
+        final void run() {
             ScheduledRun run = ScheduledRun.current().orElseThrow();
             log.run(run.name(), run.scheduledFor(), JobNode::work);
         }
     }
 
-    /** A lock ends at most 10 s after a crash. It lasts at least 500 ms, because clocks can differ a little. */
+    /** Inherits the schedules. */
+static class FastJobs extends OnceJobs {
+
+FastJobs(JobLog log) { super(log); }
+
+@Override
+@OncePerCluster(fastFailover = true)
+void everySecond() { run(); }
+
+@Override
+@OncePerCluster(fastFailover = true)
+void everyThirdSecond() { run(); }
+
+@Override
+@OncePerCluster(fastFailover = true)
+void atRate() { run(); }
+
+@Override
+@OncePerCluster(fastFailover = true)
+void withDelay() { run(); }
+}
+
+/** A lock ends at most 10 s after a crash. It lasts at least 500 ms, because clocks can differ a little. */
     static class LockedJobs {
 
         private static final Duration AT_MOST = Duration.ofSeconds(10);

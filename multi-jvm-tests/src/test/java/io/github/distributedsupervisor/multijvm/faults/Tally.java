@@ -1,0 +1,132 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import io.github.distributedsupervisor.ChildContext;
+import java.util.Arrays;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.StopReason;
+import java.time.Duration;
+import java.time.Instant;
+import io.github.distributedsupervisor.Child;
+import java.util.Random;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
+import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
+import java.nio.ByteBuffer;
+
+/** A durable counter that starts on demand and soon sleeps again. It uses only what the last release has too. */
+@Durable
+final class Tally implements Child, Stateful<byte[]> {
+
+    static final String ADD = "add";
+    static final String READ = "read";
+
+    /** Gives it a large state and a distant reminder, which both follow from its name. */
+    static final String FILL = "fill";
+
+    /** Is answered with 1 if it has that state and that reminder. */
+    static final String CHECK = "check";
+
+    /** Sets a reminder that sets itself again. */
+    static final String RING = "ring";
+
+    /** The group whose calls are recorded. */
+    static final String BUSY = "busy";
+
+    private static final Instant DISTANT = Instant.parse("2100-01-01T00:00:00Z");
+    private static final int FILLING_BYTES = 3_000;
+
+    /** Long enough for the record to leave the memory between two reminders. */
+    private static final Duration BETWEEN_RINGS = Duration.ofSeconds(30);
+
+    private final TallyLog log;
+    private ChildContext context;
+    private long count;
+    private byte[] filling = {};
+
+    private Tally(TallyLog log) {
+        this.log = log;
+    }
+
+    static DistributedSupervisorCustomizer onDemand(TallyLog log) {
+        return builder -> builder.childType("tally", arguments -> new Tally(log))
+                .onDemand(ChildSpec.of("tally").passivateAfter(Duration.ofSeconds(1)));
+    }
+
+    static String nameOf(String group, int number) {
+        return "tally:" + group + "-" + number;
+    }
+
+    @Override
+    public void onStart(ChildContext newContext) {
+        context = newContext;
+        noteIfBusy(Kind.STARTED);
+    }
+
+    @Override
+    public Object onCall(Object message) {
+        switch ((String) message) {
+            case ADD -> {
+                return ++count;
+            }
+            case READ -> {
+                return count;
+            }
+            case FILL -> {
+                filling = ownFilling();
+                context.remind(FILL, ownTime());
+            }
+            case RING -> context.remind(RING, BETWEEN_RINGS);
+            default -> {
+                return Arrays.equals(filling, ownFilling()) && ownTime().equals(context.reminders().get(FILL)) ? 1L : 0L;
+            }
+        }
+        return 1L;
+    }
+
+    private byte[] ownFilling() {
+        byte[] bytes = new byte[FILLING_BYTES];
+        new Random(context.name().hashCode()).nextBytes(bytes);
+        return bytes;
+    }
+
+    private Instant ownTime() {
+        return DISTANT.plusMillis(context.name().hashCode());
+    }
+
+    @Override
+    public void onSchedule(Due due) {
+        note(Kind.REMINDED);
+        context.remind(RING, BETWEEN_RINGS);
+    }
+
+    @Override
+    public void onStop(StopReason reason) {
+        if (reason == StopReason.PASSIVATED) {
+            noteIfBusy(Kind.SLEPT);
+        }
+    }
+
+    private void noteIfBusy(Kind kind) {
+        if (context.name().contains(BUSY)) {
+            note(kind);
+        }
+    }
+
+    private void note(Kind kind) {
+        log.write(kind, context.name(), System.nanoTime(), count);
+    }
+
+    @Override
+    public byte[] captureState() {
+        return ByteBuffer.allocate(Long.BYTES + filling.length).putLong(count).put(filling).array();
+    }
+
+    @Override
+    public void restoreState(byte[] state) {
+        count = ByteBuffer.wrap(state).getLong();
+        filling = Arrays.copyOfRange(state, Long.BYTES, state.length);
+    }
+}

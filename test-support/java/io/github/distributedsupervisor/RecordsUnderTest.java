@@ -1,0 +1,17 @@
+package io.github.distributedsupervisor;
+
+/** With {@code -Dcluster.records=database}, the tests of the database mode let the rows own the children. */
+public final class RecordsUnderTest {
+
+    public static final String PROPERTY = "cluster.records";
+    private static final String PLACE = System.getProperty(PROPERTY, "memory");
+    public static final boolean IN_DATABASE = PLACE.equals("database");
+
+    /** For the nodes, which also refuse a mistyped value. */
+    public static final String SETTING = "distributed-supervisor.cluster.records=" + PLACE;
+
+    /** The column {@code nodes} of a list without nodes. */
+    public static final String EMPTY_LIST = IN_DATABASE ? "~rows " : "";
+
+    private RecordsUnderTest() {}
+}
