@@ -49,7 +49,7 @@ class RecordsInDatabaseTest {
             IntStream.of(1, 2).forEach(node::awaitEvicted);
 
             await().ignoreExceptions().untilAsserted(() -> {
-                assertThat(read(node, "", "$.children")).isEqualTo(Map.of("total", 3, "running", 1, "passive", 2));
+                assertThat(read(node, "", "$.children")).isEqualTo(Map.of("total", 3, "running", 1));
                 assertThat(node.context.getBean(MeterRegistry.class).get("distributed.supervisor.children").tag("state", "passive").gauge().value()).isEqualTo(2);
             });
             assertThat(read(node, "?prefix=counter", "$.items[*].status")).isEqualTo(List.of("RUNNING", "PASSIVE", "PASSIVE"));
