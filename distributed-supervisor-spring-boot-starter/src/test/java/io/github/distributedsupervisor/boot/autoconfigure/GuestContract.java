@@ -248,7 +248,11 @@ private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
                 .until(() -> member.getCluster().getMembers().size() == 1);
         assertThat(output)
                 .contains("does not join those at [" + production.role().address(), "copy");
-        assertThat(staging.role().reason()).contains("copy");
+        if (RecordsUnderTest.IN_DATABASE) { // the copied list is silent, so it is replaced after three leases
+ await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
+ assertThat(staging.role().activeNodes()).doesNotContain(production.role().address());
+ assertThat(staging.supervisor.localChildren()).isEmpty();
+} else { assertThat(staging.role().reason()).contains("copy"); }
         assertThat(production.add(0, 1)).isOne();
         assertThat(production.hasPublished(ChildStoppedEvent.class)).isFalse();
     }

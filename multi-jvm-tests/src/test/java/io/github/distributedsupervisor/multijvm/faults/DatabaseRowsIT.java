@@ -35,7 +35,8 @@ class DatabaseRowsIT {
             assertThat(cluster.logOf(0)).containsPattern("the call failed: .*database");
             node.ask(move);
             cluster.assertStay(Kind.ACTIVE, DatabaseCluster.LEASE.multipliedBy(3), 0, 1);
-            assertThat(node.ask("where " + running)).containsEntry("host", host).containsEntry("running", 1L);
+            assertThat(cluster.logOf(0)).contains("no child can wake or move while the database does not answer");
+assertThat(node.ask("where " + running)).containsEntry("host", host).containsEntry("running", 1L);
             assertThat(node.ask("commit " + running + " 1")).containsEntry("count", 2L);
             assertThat(tallies.childrenThat(TallyLog.Kind.STARTED, began)).isZero();
             assertThat(cluster.states().stoppedAfter(began)).isEmpty();

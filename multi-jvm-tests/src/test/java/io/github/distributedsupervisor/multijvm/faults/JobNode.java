@@ -138,24 +138,28 @@ JobNode(JobLog log) {
         }
     }
 
-    /** Inherits the schedules. */
+    /** Spring does not inherit the schedule of a method. */
 static class FastJobs extends OnceJobs {
 
 FastJobs(JobLog log) { super(log); }
 
 @Override
+@Scheduled(cron = "* * * * * *", zone = "UTC")
 @OncePerCluster(fastFailover = true)
 void everySecond() { run(); }
 
 @Override
+@Scheduled(cron = "*/3 * * * * *", zone = "UTC")
 @OncePerCluster(fastFailover = true)
 void everyThirdSecond() { run(); }
 
 @Override
+@Scheduled(fixedRate = 1_000)
 @OncePerCluster(fastFailover = true)
 void atRate() { run(); }
 
 @Override
+@Scheduled(fixedDelay = 700)
 @OncePerCluster(fastFailover = true)
 void withDelay() { run(); }
 }
