@@ -104,10 +104,12 @@ final class LostChanges {
                         + (row == null ? "gone" : "older than its last confirmed save"));
                 return;
             }
-            if (row == null) {
+            // a later version that was only read may not have reached a synchronous replica
+            if (row == null || (row.removed() && !before.version().removed())) {
                 confirmed.remove(before.name(), before);
             } else {
-                confirmed.replace(before.name(), before, new Confirmed(before.name(), row, before.check(), now));
+                confirmed.replace(
+                        before.name(), before, new Confirmed(before.name(), before.version(), before.check(), now));
             }
         }
     }
