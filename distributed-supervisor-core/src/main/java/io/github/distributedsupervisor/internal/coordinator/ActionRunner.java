@@ -113,7 +113,7 @@ public final class ActionRunner {
         } else if (action instanceof Action.Quarantine quarantine) {
             withWhole(quarantine.record(), threads.control(), poisonRecords::quarantine);
         } else if (action instanceof Action.Wake sleeping) {
-            coordinator.wakeForRun(sleeping.name());
+            coordinator.wakings.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
             if (remove.record().hasReceipts(context.time().epochMillis())) {
                 withWhole(remove.record(), threads.control(), claims::remove);

@@ -45,7 +45,7 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Start start) {
             coordinator.start(start.spec(), start.startId(), whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.Terminate end) {
-            coordinator.terminate(
+            coordinator.terminations.terminate(
                     end.name(), end.startId(), end.seenIncarnation(), end.incarnation(), whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.Run run) {
             coordinator.beginHere(run.name(), run.incarnation(), replyTo);
@@ -56,9 +56,9 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Claim claim) {
             claims.claimIfFree(claim.name(), claim.incarnation(), claim.reason(), replyTo);
         } else if (request instanceof ChildRequest.Wake wake) {
-            coordinator.wake(wake.name(), wake.onDemand(), replyTo);
+            coordinator.wakings.wake(wake.name(), wake.onDemand(), replyTo);
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
-            coordinator.releaseFromQuarantine(release.name(), release.startId(), whenConfirmed(replyTo));
+            coordinator.wakings.releaseFromQuarantine(release.name(), release.startId(), whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.Forwarded change) {
             operators.handle(change, whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.MergeState merge) {

@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
-import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -48,7 +47,9 @@ public final class Coordinator {
     private final NodeDirectory directory;
     private final Claims claims;
     private final TakenNames taken;
-    private final Assignments assignments;
+
+    final Wakings wakings;
+    final Terminations terminations;
     /**
      * Names of new children whose records the store may still refuse, and the other requests to start them. These get
      * the answer when the creation has failed, otherwise null.
@@ -86,7 +87,8 @@ public final class Coordinator {
         this.directory = context.directory();
         this.claims = claims;
         this.taken = taken;
-        this.assignments = assignments;
+        this.wakings = new Wakings(context, this, records, types, claims, assignments);
+        this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();
     }
 
@@ -111,8 +113,6 @@ public final class Coordinator {
             }
         });
     }
-
-    // ---- start
 
     /**
      * Starts a child unless its name is taken. A repeated request with the same id gets the same answer as the first
@@ -312,173 +312,6 @@ public final class Coordinator {
             } else {
                 replyTo.accept(NodeReply.RETRY);
             }
-        });
-    }
-
-    // ---- terminate
-
-    /**
-     * Stops a child permanently, on whichever node it runs. A repeated request gets the same answer as the first one,
-     * and does not stop a later child with the same name.
-     *
-     * @param start the id of the start request that created the child; if null, nothing is stopped, and the answer only
-     *     says whether the child exists
-     * @param seen the incarnation in the record that the caller has read
-     * @param incarnation the only incarnation to stop; 0 for any
-     */
-    void terminate(String name, @Nullable UUID start, long seen, long incarnation, Consumer<NodeReply> replyTo) {
-        read(name, replyTo, record -> {
-            boolean meant = record != null && record.startId().equals(start);
-            if (record == null) {
-                replyTo.accept(
-                        start == null ? noSuchChild() : NodeReply.RETRY); // RETRY: the host writes the record again
-            } else if (record.incarnation() < seen) {
-                replyTo.accept(NodeReply.RETRY); // the record comes from a backup, or from the other side of a split
-            } else if (start != null && !meant) {
-                replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
-            } else if (incarnation != 0
-                    && record.incarnation() != incarnation
-                    && !(meant
-                            && !record.live()
-                            && context.records().rowsDecide())) { // a removal through the row raises it
-
-                replyTo.accept(NodeReply.NONE);
-            } else if (meant && record.onlyFailedToStart()) {
-                records.write(record, record.terminated(time.epochMillis()), replyTo);
-            } else if (!record.live()) {
-                replyTo.accept(meant ? NodeReply.ok(record.incarnation()) : noSuchChild());
-            } else if (!meant) {
-                replyTo.accept(NodeReply.taken(record.incarnation()));
-            } else if (record.host() != null && directory.view().alive(record.host())) {
-                terminateAt(record.host(), record, incarnation, replyTo);
-            } else {
-                removeUnhosted(record, replyTo);
-            }
-        });
-    }
-
-    /** The answer when this node sees no child. It may be on the smaller side of a split, where records are missing. */
-    private NodeReply noSuchChild() {
-        return claims.clearance(null) == null ? NodeReply.RETRY : NodeReply.NONE;
-    }
-
-    /** Removes a child that no member runs, but only when no lost node can still run it. It does not start before. */
-    private void removeUnhosted(ChildRecord record, Consumer<NodeReply> replyTo) {
-        Records.Condition condition = claims.clearance(record);
-        long now = time.epochMillis();
-        if (condition != null) {
-            records.write(record, record.removed(null, now), condition, replyTo);
-        } else if (record.phase() == Phase.STOPPING) {
-            replyTo.accept(NodeReply.RETRY);
-        } else {
-            records.write(
-                    record,
-                    record.stopping(now),
-                    Records.Condition.hostIsGone(record),
-                    done -> replyTo.accept(NodeReply.RETRY));
-        }
-    }
-
-    private void terminateAt(String node, ChildRecord record, long incarnation, Consumer<NodeReply> replyTo) {
-        // the record names this host: if the child is not there, the next sweep repairs this, so the caller must retry
-        Consumer<NodeReply> notThere =
-                reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
-        if (node.equals(directory.self())) {
-            host.terminate(record.name(), record.startId(), incarnation, notThere);
-        } else {
-            context.peers().ask(node, new ChildRequest.Stop(record.name(), record.startId(), incarnation), notThere);
-        }
-    }
-
-    // ---- children that sleep, are in quarantine, or start with their first message
-
-    /**
-     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
-     * lost node claimed before the others. Answers with its node if it runs again soon, and NONE when there is no such
-     * child.
-     *
-     * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
-     */
-    void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
-        read(name, replyTo, record -> {
-            if (record != null
-                    && known != null
-                    && record.spec().notes().suspended()
-                    && record.phase() == Phase.RELEASED) {
-                // without its declaration, it is an ordinary child of its on-demand type
-                resume(record, SpecChanges.merge(record.spec(), known, time.epochMillis()), replyTo);
-            } else if (record != null && record.phase() == Phase.PASSIVE) {
-                resume(record, reply -> {
-                    if (reply.status() == NodeReply.Status.OK) {
-                        assignments.await(name, node -> replyTo.accept(NodeReply.runsOn(node)));
-                    } else {
-                        replyTo.accept(reply);
-                    }
-                });
-            } else if (record != null && directory.view().needsClaim(record)) {
-                assignments.call(name, node -> replyTo.accept(NodeReply.runsOn(node)));
-            } else if (record != null && record.live()) {
-                replyTo.accept(NodeReply.ok(record.incarnation()));
-            } else if (known == null) {
-                replyTo.accept(NodeReply.NONE);
-            } else {
-                start(Objects.requireNonNullElse(types.onDemand(name), known), UUID.randomUUID(), replyTo);
-            }
-        });
-    }
-
-    /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
-    void wakeForRun(String name) {
-        Consumer<NodeReply> nobody = reply -> {};
-        records.read(name, nobody, record -> {
-            if (record != null && record.phase() == Phase.PASSIVE) {
-                resume(record, nobody);
-            }
-        });
-    }
-
-    /**
-     * Releases a child from quarantine.
-     *
-     * @param seen the id of the start request that created the quarantined child. If this child is no longer in
-     *     quarantine, the request was repeated, and is answered with OK again
-     */
-    void releaseFromQuarantine(String name, @Nullable UUID seen, Consumer<NodeReply> replyTo) {
-        read(name, replyTo, record -> {
-            if (record != null
-                    && record.phase() == Phase.QUARANTINED
-                    && (seen == null || record.startId().equals(seen))) {
-                resume(record, replyTo);
-            } else if (record != null && record.live() && record.startId().equals(seen)) {
-                replyTo.accept(NodeReply.ok(record.incarnation()));
-            } else {
-                replyTo.accept(NodeReply.NONE);
-            }
-        });
-    }
-
-    private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
-        resume(record, record.spec(), replyTo);
-    }
-
-    private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
-        String node = directory.view().placementOf(spec);
-        if (node != null && record.phase() == Phase.PASSIVE && context.records().mayTakeAtOnce(record)) {
-            // one statement instead of two; if the claim fails, the child sleeps on
-            claims.claimAt(node, record, StartReason.WAKE, reply -> {});
-            replyTo.accept(NodeReply.ok(record.incarnation()));
-            return;
-        }
-        ChildRecord resumed = record.withSpec(spec).resumed(node, time.epochMillis());
-        records.write(record, resumed, Records.Condition.NONE, replyTo, outcome -> {
-            if (!outcome.applied()) {
-                replyTo.accept(NodeReply.RETRY);
-                return;
-            }
-            if (node != null) {
-                claims.claimAt(node, record.name(), resumed.incarnation(), StartReason.WAKE, reply -> {});
-            }
-            replyTo.accept(NodeReply.ok(record.incarnation()));
         });
     }
 }

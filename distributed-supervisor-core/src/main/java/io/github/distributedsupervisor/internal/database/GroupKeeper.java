@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LoneOutage;
-import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.support.FatalError;
@@ -46,7 +45,7 @@ final class GroupKeeper {
     private final ListChanges changes;
     private final LoneOutage outage;
     private final RowSwitch rowSwitch;
-    private final StandbyWatch watch = new StandbyWatch();
+    private final Standby standby;
     private final Timer thread;
     private final Executor database;
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -56,8 +55,6 @@ final class GroupKeeper {
     private long heartbeats;
     private boolean busy;
     private boolean again;
-    /** Whether a statement that would list this standby may still be executed. */
-    private boolean taking;
 
     private volatile boolean started;
     /** False for a node that only calls children, or has handed off its own for good. */
@@ -67,9 +64,6 @@ final class GroupKeeper {
     private volatile boolean closed;
 
     private record Announced(long term, boolean listed, boolean admitted) {}
-
-    /** What a standby finds. */
-    private record Reading(Group row, boolean oneIsDead, boolean hasChildren) {}
 
     GroupKeeper(LeasePolicy.Parts parts, GroupGuard guard) {
         this.parts = parts;
@@ -82,6 +76,7 @@ final class GroupKeeper {
         this.outage = new LoneOutage(guard.lease().length().toMillis());
         this.thread = context.threads().ownThread("group");
         this.database = context.threads().ownThread("database");
+        this.standby = new Standby(this, parts, guard);
         this.rowSwitch = new RowSwitch(context, guard, this::wake);
         this.records = new RecordCheck(context, guard, () -> {
             wake();
@@ -205,20 +200,23 @@ final class GroupKeeper {
         Standing self = guard.standing();
         Set<String> pending = self.proposal();
         if (!self.row().lists(self.id())) {
-            watch(self);
+            if (closes && !standby.isTaking()) {
+                unlisted.complete(true);
+            } else {
+                standby.watch(self);
+            }
         } else if (pending != null && !self.isListed()) {
             propose(self, pending);
         } else if (!guard.memberRuns()) {
             resignWithoutMember(self);
         } else {
-            watch.interrupt();
-            taking = false;
+            standby.end();
             call(() -> store.beat(self.row()), beat -> afterBeat(self, beat, sent));
         }
     }
 
     /** Runs a statement, and continues on the thread of the keeper unless it has failed. */
-    private <T> void call(Supplier<T> statement, Consumer<T> then) {
+    <T> void call(Supplier<T> statement, Consumer<T> then) {
         busy = true;
         CompletableFuture.supplyAsync(statement, database)
                 .whenCompleteAsync((result, failure) -> answered(result, failure, then), thread);
@@ -229,7 +227,7 @@ final class GroupKeeper {
         try {
             guard.roles.databaseAnswered(failure);
             if (result == null) {
-                watch.interrupt();
+                standby.interrupt();
             } else if (!closed) {
                 then.accept(result);
             }
@@ -313,7 +311,7 @@ final class GroupKeeper {
         }
     }
 
-    private Group next(Group old, Set<String> nodes, Standing self, boolean waiting, long earlyMillis) {
+    Group next(Group old, Set<String> nodes, Standing self, boolean waiting, long earlyMillis) {
         Group next = guard.rules.next(
                 old,
                 nodes,
@@ -346,69 +344,11 @@ final class GroupKeeper {
         write(next, () -> outdated.equals(Group.NONE) ? store.insert(next) : store.replace(outdated, next));
     }
 
-    private void write(Group next, Supplier<Boolean> statement) {
+    void write(Group next, Supplier<Boolean> statement) {
         call(statement, written -> {
             if (written) {
                 guard.learn(next);
             }
         });
-    }
-
-    // ---- a standby
-
-    private void watch(Standing self) {
-        if (closes && !taking) {
-            unlisted.complete(true);
-        } else {
-            call(this::find, reading -> watched(self.row(), reading));
-        }
-    }
-
-    private Reading find() {
-        Group row = store.read();
-        return new Reading(row, successors.cannotAgree(row.nodes()), row.equals(Group.NONE) && store.hasChildren());
-    }
-
-    /** @param known the row that this node knew before the read. The database may have lost it */
-    private void watched(Group known, Reading reading) {
-        Group row = reading.row();
-        taking = false;
-        guard.learn(row);
-        if (guard.takeAcceptedLosses()) {
-            watch.acceptLosses();
-        }
-        long still = watch.see(row, context.time().millis());
-        Standing self = guard.standing();
-        boolean lost = row.term() < known.term();
-        Group newest = lost ? known : row;
-        if (!self.row().isSameChange(newest) || newest.lists(self.id())) {
-            return;
-        }
-        boolean accepted = watch.areLossesAccepted(row);
-        // nodes of another mode, or of a row that was deleted, may run the stored children
-        boolean unknown = newest.equals(Group.NONE) && reading.hasChildren();
-        long needed = unknown && !accepted
-                ? Group.FOREVER
-                : guard.rules.stillMillis(newest, accepted || (reading.oneIsDead() && !lost));
-        long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
-        guard.roles.watches(still, least, unknown);
-        if (still >= least && mayTake(self)) {
-            Set<String> nodes =
-                    new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
-            nodes.add(self.id());
-            Group next =
-                    next(newest, nodes, self, lost || unknown || guard.waitMillis() > 0, Math.max(0, needed - still));
-            taking = true;
-            write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
-        }
-    }
-
-    private boolean mayTake(Standing self) {
-        return self.asks()
-                && guard.rules.mayBeListed(self, self.row())
-                && self.takesChildren()
-                && guard.memberRuns()
-                && !parts.keeper().isSuspended()
-                && !records.isTooOld();
     }
 }

@@ -28,9 +28,6 @@ public class RowRecords extends RecordsInMap {
     /** A take can commit after its node has given it up, so the map is repaired regularly. */
     private static final int REPAIR_SWEEPS = 15;
 
-    /** How long a running child waits for the map, so that operators read their own changes. */
-    private static final long RUNNING_MILLIS = 100;
-
     private static final long ROW_MILLIS = 1_500;
 
     /** Counting takes at most a twentieth of the time. */
@@ -41,6 +38,7 @@ public class RowRecords extends RecordsInMap {
     private final Timer timer;
     private final RowRepair repair;
     private final Takes takes;
+    private final HostChanges ofHosts;
     private final DueRows due;
     private final SleepingRows sleeping;
     private final Chore repairOwn;
@@ -75,6 +73,7 @@ public class RowRecords extends RecordsInMap {
         this.takes = new Takes(parts, repair, timer);
         this.due = new DueRows(parts);
         this.sleeping = new SleepingRows(parts);
+        this.ofHosts = new HostChanges(writes, parts.hints(), repair, sleeping, timer);
         Chore.Setup chores = new Chore.Setup(
                 setup.chores(), timer, store.time(), () -> parts.node().isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
@@ -175,59 +174,7 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
-        ChildRecord before = Objects.requireNonNullElse(expected, update);
-        ChildRecord next = ChildRecord.same(before, update) ? before : Registry.resultOf(before, update);
-        return writes.save(next, waitFor(before, next))
-                .thenComposeAsync(
-                        result -> switch (result) {
-                            case SAVED -> afterSave(before, next);
-                            case SUPERSEDED -> {
-                                repair.note(next.name());
-                                yield CompletableFuture.completedFuture(Outcome.of(false, before));
-                            }
-                            case UNKNOWN, REFUSED -> withoutRow(before, next);
-                        },
-                        Runnable::run);
-    }
-
-    /** The caller of a first start is told that the child is stored. A later start has been stored with its claim. */
-    private static Wait waitFor(ChildRecord before, ChildRecord next) {
-        if (next.established() && !before.established()) {
-            return Wait.UNTIL_DECIDED;
-        }
-        return next.runsAgainAfter(before) ? Wait.NOT_AT_ALL : Wait.BRIEFLY;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a change of the state alone keeps the object
-    private CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
-        Outcome saved = Outcome.of(true, next).stored(true);
-        boolean runsOn = next.continuesRunOf(before);
-        if (runsOn && next.spec() == before.spec()) {
-            return CompletableFuture.completedFuture(saved);
-        }
-        if (RowRules.rests(next)) {
-            sleeping.changed();
-        }
-        return timer.within(
-                        runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS,
-                        parts.hints().publish(before, next))
-                .thenApplyAsync(inTime -> saved, Runnable::run);
-    }
-
-    /** Goes on when the map has the change. If the map is silent, the row may still come first. */
-    private CompletableFuture<Outcome> withoutRow(ChildRecord before, ChildRecord next) {
-        CompletableFuture<Outcome> result = parts.hints()
-                .publish(before, next)
-                .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
-        timer.unlessDone(result, Takes.MAP_MILLIS, () -> {
-            CompletableFuture<Boolean> stored = whenStored(next);
-            stored.thenAcceptAsync(
-                    saved -> result.complete(
-                            Outcome.of(saved, saved ? next : before).stored(saved)),
-                    Runnable::run);
-            result.whenCompleteAsync((outcome, failure) -> stored.complete(false), Runnable::run);
-        });
-        return result;
+        return ofHosts.save(Objects.requireNonNullElse(expected, update), update);
     }
 
     @Override

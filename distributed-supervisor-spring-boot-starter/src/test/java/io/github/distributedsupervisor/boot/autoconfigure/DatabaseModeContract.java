@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
@@ -50,12 +50,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 abstract class DatabaseModeContract {
 
     private static final String ELSEWHERE = "0123456789abcdef@<b>elsewhere</b>:5701";
-    
-/** With rows, a standby replaces a silent list after three leases, so these must outlast the questions to it. */
-private static final long OTHER_LEASE_MILLIS = RecordsUnderTest.IN_DATABASE ? 19_000 : 3_000;
 
-private static final long TAKEOVER_MILLIS = RecordsUnderTest.IN_DATABASE ? 3 * OTHER_LEASE_MILLIS : 120_000;
-private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    /** With rows, a standby replaces a silent list after three leases, so these must outlast the questions to it. */
+    private static final long OTHER_LEASE_MILLIS = RecordsUnderTest.IN_DATABASE ? 19_000 : 3_000;
+
+    private static final long TAKEOVER_MILLIS = RecordsUnderTest.IN_DATABASE ? 3 * OTHER_LEASE_MILLIS : 120_000;
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final TestDatabase database = database();
     private final String cluster = UUID.randomUUID().toString();
@@ -128,13 +128,14 @@ private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     /** Changes the list as nodes of another cluster would. */
     private void list(String nodes) {
-list(nodes, 3_000);
-}
+        list(nodes, 3_000);
+    }
 
-private void list(String nodes, long leaseMillis) {
+    private void list(String nodes, long leaseMillis) {
         String sql = "UPDATE supervisor_group SET nodes = ?, term = term + 1, lease_millis = ?,"
                 + " tolerance_millis = 120000 WHERE cluster_name = ?";
-        assertThat(database.sql().update(sql, RecordsUnderTest.EMPTY_LIST + nodes, leaseMillis, cluster)).isOne();
+        assertThat(database.sql().update(sql, RecordsUnderTest.EMPTY_LIST + nodes, leaseMillis, cluster))
+                .isOne();
     }
 
     private void awaitWork(ConfigurableApplicationContext node) {
@@ -175,7 +176,8 @@ private void list(String nodes, long leaseMillis) {
                                 "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes)"
                                         + " VALUES (?, 'default', '')",
                                 cluster));
-        list(ELSEWHERE, OTHER_LEASE_MILLIS); ConfigurableApplicationContext node = startWithConsole();
+        list(ELSEWHERE, OTHER_LEASE_MILLIS);
+        ConfigurableApplicationContext node = startWithConsole();
 
         String role = "$.components.distributedSupervisor.details.default.role.";
         assertThat(text(node, "/actuator/health", "$.status")).isEqualTo("STANDBY");
@@ -221,7 +223,8 @@ private void list(String nodes, long leaseMillis) {
     void operatorSwitchesStoredChildrenToTheModeInTheConsole() throws Exception {
         StoreContexts.runner().withPropertyValues(database.mode(cluster)).run(tables -> {});
         ConfigurableApplicationContext before = start(
-                "distributed-supervisor.cluster.type=network", "distributed-supervisor.cluster.records=memory",
+                "distributed-supervisor.cluster.type=network",
+                "distributed-supervisor.cluster.records=memory",
                 "distributed-supervisor.cluster.lock-directory=",
                 "distributed-supervisor.cluster.members=127.0.0.1:" + port);
         awaitWork(before);

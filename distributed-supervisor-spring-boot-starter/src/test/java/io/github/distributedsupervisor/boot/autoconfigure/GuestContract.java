@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
@@ -37,8 +37,8 @@ abstract class GuestContract {
     static final int CONNECTIONS_OF_NODE = 5 + Replica.POOL;
 
     private static final int TERMINATED = 10;
-private static final int SLEEPER = 11;
-private static final Duration LOCKED = Duration.ofSeconds(Long.getLong("guest.lock-seconds", 80));
+    private static final int SLEEPER = 11;
+    private static final Duration LOCKED = Duration.ofSeconds(Long.getLong("guest.lock-seconds", 80));
 
     private final List<Replica> replicas = new ArrayList<>();
 
@@ -83,7 +83,9 @@ private static final Duration LOCKED = Duration.ofSeconds(Long.getLong("guest.lo
         List<Replica> both = List.of(start(database, properties), start(database, properties));
         both.forEach(each -> each.awaitActiveAmong(2));
         both.get(0).startCounters(counters);
-assertThat(admin("shop").sql().queryForList("SELECT nodes FROM supervisor_group WHERE nodes LIKE '~rows %'")).as("marked lists").hasSize(RecordsUnderTest.IN_DATABASE ? 1 : 0);
+        assertThat(admin("shop").sql().queryForList("SELECT nodes FROM supervisor_group WHERE nodes LIKE '~rows %'"))
+                .as("marked lists")
+                .hasSize(RecordsUnderTest.IN_DATABASE ? 1 : 0);
         return both;
     }
 
@@ -134,20 +136,20 @@ assertThat(admin("shop").sql().queryForList("SELECT nodes FROM supervisor_group 
         TestDatabase database = create("shop");
         List<Replica> nodes = startTwo(database, 11);
         if (RecordsUnderTest.IN_DATABASE) {
- nodes.get(0).startSleepyCounter(SLEEPER);
- nodes.get(0).add(SLEEPER, 1);
- nodes.get(0).awaitEvicted(SLEEPER);
-}
-dump("shop", tables);
+            nodes.get(0).startSleepyCounter(SLEEPER);
+            nodes.get(0).add(SLEEPER, 1);
+            nodes.get(0).awaitEvicted(SLEEPER);
+        }
+        dump("shop", tables);
         IntStream.range(0, 10).forEach(counter -> nodes.get(0).add(counter, 100));
         nodes.get(0).supervisor.terminateChild("counter-" + TERMINATED);
-if (RecordsUnderTest.IN_DATABASE) {
- nodes.get(0).add(SLEEPER, 100);
- IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
-}
-String inMemory = RecordsUnderTest.IN_DATABASE ? " WHERE child_name LIKE 'counter-_'" : "";
-        String versions =
-                "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child" + inMemory + " ORDER BY child_name";
+        if (RecordsUnderTest.IN_DATABASE) {
+            nodes.get(0).add(SLEEPER, 100);
+            IntStream.of(TERMINATED, SLEEPER).forEach(nodes.get(0)::awaitEvicted);
+        }
+        String inMemory = RecordsUnderTest.IN_DATABASE ? " WHERE child_name LIKE 'counter-_'" : "";
+        String versions = "SELECT child_name, CASE WHEN removed THEN -1 ELSE revision END FROM supervised_child"
+                + inMemory + " ORDER BY child_name";
         await().during(Duration.ofSeconds(4)).until(() -> !output.getAll().contains("went back"));
         List<Map<String, Object>> before = database.sql().queryForList(versions);
 
@@ -162,10 +164,10 @@ String inMemory = RecordsUnderTest.IN_DATABASE ? " WHERE child_name LIKE 'counte
                 .hasSizeGreaterThan(tables.isEmpty() ? 1 : 0)
                 .allSatisfy(node -> assertThat(node.health()).contains("STORE_BEHIND", "went back")));
         assertThat(output).containsPattern("ERROR.*went back");
-if (RecordsUnderTest.IN_DATABASE) {
- assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
- assertRestingCountersAreThoseOfTheDump(nodes.get(1));
-}
+        if (RecordsUnderTest.IN_DATABASE) {
+            assertThat(output).containsPattern("ERROR.*went back.*asleep or terminated");
+            assertRestingCountersAreThoseOfTheDump(nodes.get(1));
+        }
         for (Replica node : nodes) {
             node.kill();
         }
@@ -173,23 +175,24 @@ if (RecordsUnderTest.IN_DATABASE) {
         Replica next = start(database);
         assertThat(IntStream.range(0, 10).map(counter -> next.add(counter, 0))).containsOnly(100);
         if (RecordsUnderTest.IN_DATABASE) {
- assertRestingCountersAreThoseOfTheDump(next);
-} else {
- assertThat(next.supervisor.whereis("counter-" + TERMINATED)).isEmpty();
-}
-}
+            assertRestingCountersAreThoseOfTheDump(next);
+        } else {
+            assertThat(next.supervisor.whereis("counter-" + TERMINATED)).isEmpty();
+        }
+    }
 
-private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
- assertThat(node.add(SLEEPER, 0)).isOne();
- assertThat(node.add(TERMINATED, 0)).isZero();
-}
+    private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
+        assertThat(node.add(SLEEPER, 0)).isOne();
+        assertThat(node.add(TERMINATED, 0)).isZero();
+    }
 
     @Test
     void restoreIsAlsoRepairedWithoutTheDatabaseMode() {
         TestDatabase database = create("shop");
         Replica node = start(
                 database,
-                "distributed-supervisor.cluster.type=network", "distributed-supervisor.cluster.records=memory",
+                "distributed-supervisor.cluster.type=network",
+                "distributed-supervisor.cluster.records=memory",
                 "distributed-supervisor.cluster.lock-directory=",
                 "distributed-supervisor.cluster.name=" + UUID.randomUUID());
         dump("shop", "");
@@ -249,10 +252,13 @@ private static void assertRestingCountersAreThoseOfTheDump(Replica node) {
         assertThat(output)
                 .contains("does not join those at [" + production.role().address(), "copy");
         if (RecordsUnderTest.IN_DATABASE) { // the copied list is silent, so it is replaced after three leases
- await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
- assertThat(staging.role().activeNodes()).doesNotContain(production.role().address());
- assertThat(staging.supervisor.localChildren()).isEmpty();
-} else { assertThat(staging.role().reason()).contains("copy"); }
+            await().until(() -> staging.role().kind() == NodeRole.Kind.WAITING);
+            assertThat(staging.role().activeNodes())
+                    .doesNotContain(production.role().address());
+            assertThat(staging.supervisor.localChildren()).isEmpty();
+        } else {
+            assertThat(staging.role().reason()).contains("copy");
+        }
         assertThat(production.add(0, 1)).isOne();
         assertThat(production.hasPublished(ChildStoppedEvent.class)).isFalse();
     }

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class MariaDbGuestIT extends GuestContract {
 
     private static final String SCHEMA_RIGHTS = RecordsUnderTest.IN_DATABASE ? "CREATE, ALTER, INDEX" : "CREATE";
 
-private final TestDatabase root = TestDatabase.mariadb();
+    private final TestDatabase root = TestDatabase.mariadb();
 
     @TempDir
     private Path folder;

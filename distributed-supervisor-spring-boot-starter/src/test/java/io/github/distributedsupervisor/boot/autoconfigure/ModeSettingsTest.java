@@ -73,9 +73,9 @@ class ModeSettingsTest {
         "supervisors.rooms.lease=40500ms, at least 122s",
         "cluster.outage-tolerance=never, must be 'forever' or a positive time",
         "cluster.type=databse, databse",
-"cluster.records=databse, databse",
-"cluster.type= cluster.records=database, remove distributed-supervisor.cluster.records",
-"cluster.type=network cluster.records=database, Set distributed-supervisor.cluster.type=database",
+        "cluster.records=databse, databse",
+        "cluster.type= cluster.records=database, remove distributed-supervisor.cluster.records",
+        "cluster.type=network cluster.records=database, Set distributed-supervisor.cluster.type=database",
         "cluster.type= cluster.outage-tolerance=2m, remove distributed-supervisor.cluster.outage-tolerance",
         "cluster.type=network, remove distributed-supervisor.cluster.lock-directory",
         "cluster.lock-directory=pom.xml, Name a writable folder"
@@ -107,28 +107,41 @@ class ModeSettingsTest {
     }
 
     @Test
-void missingColumnNamesItsScript() {
- stores.run(tables -> assertThat(tables).hasNotFailed());
+    void missingColumnNamesItsScript() {
+        stores.run(tables -> assertThat(tables).hasNotFailed());
 
- application.withPropertyValues(properties("cluster.records=database store.initialize-schema=never"))
-  .run(context -> assertThat(explanation(context.getStartupFailure())).contains("cluster.records", "no column due_at", "store/records-h2.sql", "initialize-schema=always"));
-}
+        application
+                .withPropertyValues(properties("cluster.records=database store.initialize-schema=never"))
+                .run(context -> assertThat(explanation(context.getStartupFailure()))
+                        .contains(
+                                "cluster.records",
+                                "no column due_at",
+                                "store/records-h2.sql",
+                                "initialize-schema=always"));
+    }
 
-@ParameterizedTest
-@CsvSource({"cluster.type=database, '~rows '", "cluster.type=database, ~rows 01@elsewhere:5701", "cluster.type=network cluster.lock-directory=, '~rows '"})
-void markedListRefusesANodeWithoutTheSettingUntilItsAdviceIsFollowed(String settings, String list) {
- stores.run(tables -> database.sql().update("INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes) VALUES ('shop', 'rooms', ?)", list));
+    @ParameterizedTest
+    @CsvSource({
+        "cluster.type=database, '~rows '",
+        "cluster.type=database, ~rows 01@elsewhere:5701",
+        "cluster.type=network cluster.lock-directory=, '~rows '"
+    })
+    void markedListRefusesANodeWithoutTheSettingUntilItsAdviceIsFollowed(String settings, String list) {
+        stores.run(tables -> database.sql()
+                .update(
+                        "INSERT INTO supervisor_group (cluster_name, supervisor_name, nodes) VALUES ('shop', 'rooms', ?)",
+                        list));
 
- stores.withPropertyValues(properties(settings)).run(context -> {
-  String advice = explanation(catchThrowable(() -> StoreContexts.storeOf(context, "shop")));
-  assertThat(advice).contains("cluster.records=database", "stop all nodes", "SET nodes = ''");
+        stores.withPropertyValues(properties(settings)).run(context -> {
+            String advice = explanation(catchThrowable(() -> StoreContexts.storeOf(context, "shop")));
+            assertThat(advice).contains("cluster.records=database", "stop all nodes", "SET nodes = ''");
 
-  database.sql().execute(advice.substring(advice.indexOf("UPDATE")));
-  assertThat(StoreContexts.storeOf(context, "shop")).isNotNull();
- });
-}
+            database.sql().execute(advice.substring(advice.indexOf("UPDATE")));
+            assertThat(StoreContexts.storeOf(context, "shop")).isNotNull();
+        });
+    }
 
-@Test
+    @Test
     void doesNotStartWithoutTheDatabase(@TempDir Path empty) {
         application
                 .withPropertyValues("spring.datasource.url=jdbc:h2:file:" + empty.resolve("none") + ";IFEXISTS=TRUE")

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import java.util.Map;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -9,11 +7,13 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -81,7 +81,7 @@ final class Replica implements AutoCloseable {
                 .properties(database.mode("shop"))
                 .properties(
                         RecordsUnderTest.SETTING,
-"spring.datasource.hikari.maximum-pool-size=" + POOL,
+                        "spring.datasource.hikari.maximum-pool-size=" + POOL,
                         "distributed-supervisor.rebalance.stable-after=1h",
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))
@@ -99,16 +99,16 @@ final class Replica implements AutoCloseable {
     }
 
     void startSleepyCounter(int number) {
- supervisor.startChild(ChildSpec.of("counter").name("counter-" + number).passivateAfter(Duration.ofMillis(200)));
-}
+        supervisor.startChild(ChildSpec.of("counter").name("counter-" + number).passivateAfter(Duration.ofMillis(200)));
+    }
 
-/** Waits until only the table has the record of a counter. */
-void awaitEvicted(int counter) {
- Map<String, ?> map = context.getBean(HazelcastInstance.class).getMap(supervisor.name() + ".children");
- await().during(Duration.ofSeconds(1)).until(() -> !map.containsKey("counter-" + counter));
-}
+    /** Waits until only the table has the record of a counter. */
+    void awaitEvicted(int counter) {
+        Map<String, ?> map = context.getBean(HazelcastInstance.class).getMap(supervisor.name() + ".children");
+        await().during(Duration.ofSeconds(1)).until(() -> !map.containsKey("counter-" + counter));
+    }
 
-int add(int counter, int amount) {
+    int add(int counter, int amount) {
         return supervisor.<Integer>call("counter-" + counter, amount, Duration.ofSeconds(25));
     }
 

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.boot.durable;
 
-import io.github.distributedsupervisor.RecordsUnderTest;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -113,28 +113,25 @@ class PostgresDurableIT {
 
     private void launch(int index, String compiler, String commands) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx384m",
-                        "-XX:+UseSerialGC",
-                        compiler,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        AccountNode.class.getName(),
-                        "--spring.main.web-application-type=none",
-                        "--logging.level.root=warn",
-                        "--logging.file.name=target/durable-node-" + index + ".log",
-                        "--spring.datasource.url=" + System.getProperty("postgresql.url"),
-                        "--spring.datasource.username=postgres",
-                        "--distributed-supervisor.store.type=jdbc",
-                        "--distributed-supervisor.store.initialize-schema=always",
-                        
-                        "--distributed-supervisor.start-timeout=3m",
-                        "--distributed-supervisor.cluster.name=" + cluster,
-                        "--distributed-supervisor.cluster.port=" + (port + index)));
-command.addAll(settingsOfCluster());
-Process node = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .start();
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx384m",
+                "-XX:+UseSerialGC",
+                compiler,
+                "-cp",
+                System.getProperty("java.class.path"),
+                AccountNode.class.getName(),
+                "--spring.main.web-application-type=none",
+                "--logging.level.root=warn",
+                "--logging.file.name=target/durable-node-" + index + ".log",
+                "--spring.datasource.url=" + System.getProperty("postgresql.url"),
+                "--spring.datasource.username=postgres",
+                "--distributed-supervisor.store.type=jdbc",
+                "--distributed-supervisor.store.initialize-schema=always",
+                "--distributed-supervisor.start-timeout=3m",
+                "--distributed-supervisor.cluster.name=" + cluster,
+                "--distributed-supervisor.cluster.port=" + (port + index)));
+        command.addAll(settingsOfCluster());
+        Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
         nodes[index] = node;
         answersOfNodes.put(node, new AtomicInteger());
         Thread reader = new Thread(() -> node.inputReader().lines().forEach(line -> hear(node, line)));
@@ -144,13 +141,16 @@ Process node = new ProcessBuilder(command)
     }
 
     /** Rows own the children only in the database mode, which has no quorum. */
-private List<String> settingsOfCluster() {
- return RecordsUnderTest.IN_DATABASE
-  ? List.of("--distributed-supervisor.cluster.type=database", "--" + RecordsUnderTest.SETTING)
-  : List.of("--distributed-supervisor.min-nodes=2", "--distributed-supervisor.cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1) + ",127.0.0.1:" + (port + 2));
-}
+    private List<String> settingsOfCluster() {
+        return RecordsUnderTest.IN_DATABASE
+                ? List.of("--distributed-supervisor.cluster.type=database", "--" + RecordsUnderTest.SETTING)
+                : List.of(
+                        "--distributed-supervisor.min-nodes=2",
+                        "--distributed-supervisor.cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)
+                                + ",127.0.0.1:" + (port + 2));
+    }
 
-private static void tell(Process node, String commands) throws IOException {
+    private static void tell(Process node, String commands) throws IOException {
         node.getOutputStream().write(commands.getBytes(StandardCharsets.UTF_8));
         node.getOutputStream().flush();
     }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.once;
 
-import org.springframework.jms.annotation.JmsListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
@@ -18,6 +17,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -61,12 +61,12 @@ class OncePerClusterBeansTest {
     }
 
     @Test
-void refusesFastFailoverForWhatRunsAllTheTime() {
- refuses(FastSession.class, "'session'", "has fastFailover, but is not a @Scheduled method");
- refuses(FastListener.class, "receive", "has fastFailover, but is not a @Scheduled method");
-}
+    void refusesFastFailoverForWhatRunsAllTheTime() {
+        refuses(FastSession.class, "'session'", "has fastFailover, but is not a @Scheduled method");
+        refuses(FastListener.class, "receive", "has fastFailover, but is not a @Scheduled method");
+    }
 
-@Test
+    @Test
     void refusesAScheduleThatIsNotValid() {
         refuses(InvalidSchedule.class, "the method send of the bean 'jobs'", "Cron expression");
     }
@@ -271,17 +271,19 @@ void refusesFastFailoverForWhatRunsAllTheTime() {
         }
     }
 
-static class FastSession {
+    static class FastSession {
 
-@Bean
-@OncePerCluster(fastFailover = true)
-Session session() { return new Session(); }
-}
+        @Bean
+        @OncePerCluster(fastFailover = true)
+        Session session() {
+            return new Session();
+        }
+    }
 
-static class FastListener {
+    static class FastListener {
 
-@JmsListener(destination = "orders")
-@OncePerCluster(fastFailover = true)
-void receive() {}
-}
+        @JmsListener(destination = "orders")
+        @OncePerCluster(fastFailover = true)
+        void receive() {}
+    }
 }

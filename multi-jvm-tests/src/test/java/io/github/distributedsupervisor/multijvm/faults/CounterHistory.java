@@ -1,15 +1,14 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.NavigableMap;
-import java.util.PriorityQueue;
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
-import java.util.PriorityQueue;
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the reads and increments of counters are linearizable. An increment is answered with the new value, so the
@@ -32,7 +31,9 @@ final class CounterHistory {
                 open.remove(line.began());
             }
             if (line.kind() == Kind.ADDED || line.kind() == Kind.READ) {
-                answersByValue.computeIfAbsent(line.value(), value -> new ArrayList<>()).add(line);
+                answersByValue
+                        .computeIfAbsent(line.value(), value -> new ArrayList<>())
+                        .add(line);
             }
         }
     }
@@ -40,8 +41,11 @@ final class CounterHistory {
     /** The first violation of each counter. Counters begin at zero. */
     static List<String> violations(List<Line> lines) {
         List<String> found = new ArrayList<>();
-        lines.stream().collect(Collectors.groupingBy(Line::name)).forEach((name, own) ->
-                new CounterHistory(own).firstViolation().ifPresent(violation -> found.add(name + ": " + violation)));
+        lines.stream()
+                .collect(Collectors.groupingBy(Line::name))
+                .forEach((name, own) -> new CounterHistory(own)
+                        .firstViolation()
+                        .ifPresent(violation -> found.add(name + ": " + violation)));
         return found;
     }
 
@@ -49,7 +53,8 @@ final class CounterHistory {
         long earliest = Long.MIN_VALUE;
         for (long value = 0; answersByValue.ceilingKey(value) != null; value++) {
             List<Line> answers = answersByValue.getOrDefault(value, List.of());
-            List<Line> increments = answers.stream().filter(line -> line.kind() == Kind.ADDED).toList();
+            List<Line> increments =
+                    answers.stream().filter(line -> line.kind() == Kind.ADDED).toList();
             if (increments.size() > Math.min(1, value)) {
                 return Optional.of("an increment was lost: " + increments);
             }
@@ -57,7 +62,9 @@ final class CounterHistory {
                 if (increments.isEmpty() && open.isEmpty()) {
                     return Optional.of("no increment explains the value " + value);
                 }
-                earliest = Math.max(earliest, increments.isEmpty() ? open.remove() : increments.get(0).began());
+                earliest = Math.max(
+                        earliest,
+                        increments.isEmpty() ? open.remove() : increments.get(0).began());
             }
             long reached = earliest;
             for (Line answer : answers) {

@@ -1,12 +1,13 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.ArrayList;
+
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A call is written as its kind, its beginning, its end and its answer. {@code SENT} has no outcome. */
 class CounterHistoryTest {

@@ -1,16 +1,16 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class DatabaseCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(200);
-private static final List<String> RECORDS = List.of("-D" + RecordsUnderTest.SETTING);
+    private static final List<String> RECORDS = List.of("-D" + RecordsUnderTest.SETTING);
 
     final FaultNetwork network;
     final FaultDatabase database;
@@ -40,7 +40,7 @@ private static final List<String> RECORDS = List.of("-D" + RecordsUnderTest.SETT
     private final List<String> options = new ArrayList<>();
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
-private List<String> recordsSetting = RECORDS;
+    private List<String> recordsSetting = RECORDS;
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
         this.scenario = scenario;
@@ -78,46 +78,46 @@ private List<String> recordsSetting = RECORDS;
     /** The nodes that are launched from now on also run the jobs of a {@link JobNode}. */
     void addJobs(JobNode.Failover failover) throws Exception {
         database.execute(JobNode.LOCK_TABLE);
-        options.addAll(
-                List.of("-D" + DatabaseNode.WITH_JOBS + "=" + failover, "-Dspring.task.scheduling.pool.size=" + JobNode.JOBS));
+        options.addAll(List.of(
+                "-D" + DatabaseNode.WITH_JOBS + "=" + failover, "-Dspring.task.scheduling.pool.size=" + JobNode.JOBS));
         jobs = JobNode.JOBS;
     }
 
     /** An option for the virtual machines that are launched from now on. It overrides the usual settings. */
-void addOption(String option) {
- options.add(option);
-}
+    void addOption(String option) {
+        options.add(option);
+    }
 
-void useHeap(String most) {
- scenario.heap(most);
-}
+    void useHeap(String most) {
+        scenario.heap(most);
+    }
 
-void useRelease(Path jars) {
- processes.useRelease(jars);
- omitRecordsSetting(); // a release does not know it
-}
+    void useRelease(Path jars) {
+        processes.useRelease(jars);
+        omitRecordsSetting(); // a release does not know it
+    }
 
-void useTheBuild() {
- processes.useTheBuild();
- recordsSetting = RECORDS;
-}
+    void useTheBuild() {
+        processes.useTheBuild();
+        recordsSetting = RECORDS;
+    }
 
-/** Until {@link #useTheBuild} is called. */
-void omitRecordsSetting() {
- recordsSetting = List.of();
-}
+    /** Until {@link #useTheBuild} is called. */
+    void omitRecordsSetting() {
+        recordsSetting = List.of();
+    }
 
-/** Whether the list says that the rows own the children. */
-boolean isMarked() throws IOException, InterruptedException {
- return database.number("select count(*) from supervisor_group where nodes like '~rows %'") == 1;
-}
+    /** Whether the list says that the rows own the children. */
+    boolean isMarked() throws IOException, InterruptedException {
+        return database.number("select count(*) from supervisor_group where nodes like '~rows %'") == 1;
+    }
 
-/** What all processes with this index have logged. */
-String logOf(int index) throws IOException {
- return Files.readString(processes.directory().resolve("node-" + index + ".log"), StandardCharsets.ISO_8859_1);
-}
+    /** What all processes with this index have logged. */
+    String logOf(int index) throws IOException {
+        return Files.readString(processes.directory().resolve("node-" + index + ".log"), StandardCharsets.ISO_8859_1);
+    }
 
-NodeProcess node(int index) {
+    NodeProcess node(int index) {
         return processes.node(index);
     }
 
@@ -161,7 +161,7 @@ NodeProcess node(int index) {
                         Stream.of(settings))
                 .forEach(setting -> all.add("-Ddistributed-supervisor." + setting));
         all.addAll(options);
-processes.launch(index, DatabaseNode.class, all);
+        processes.launch(index, DatabaseNode.class, all);
     }
 
     private void awaitReady(int... indexes) throws InterruptedException {
@@ -304,7 +304,7 @@ processes.launch(index, DatabaseNode.class, all);
         assertThat(verdict.regressions()).isEmpty();
         assertThat(states.storedAfter(Long.MIN_VALUE)).as("stored checkpoints").isPositive();
         assertThat(states.lostCheckpoints()).isEmpty();
-assertThat(isMarked()).as("whether the rows own the children").isEqualTo(RecordsUnderTest.IN_DATABASE);
+        assertThat(isMarked()).as("whether the rows own the children").isEqualTo(RecordsUnderTest.IN_DATABASE);
     }
 
     @Override

@@ -28,16 +28,20 @@ final class DatabaseCommands {
     private final HazelcastInstance hazelcast;
     private final DistributedSupervisor supervisor;
     private final HikariDataSource pool;
-private final TallyCalls tallies;
+    private final TallyCalls tallies;
     private final List<Connection> held = new ArrayList<>();
 
     DatabaseCommands(
-            NodeCommands common, HazelcastInstance hazelcast, DistributedSupervisor supervisor, HikariDataSource pool, TallyLog log) {
+            NodeCommands common,
+            HazelcastInstance hazelcast,
+            DistributedSupervisor supervisor,
+            HikariDataSource pool,
+            TallyLog log) {
         this.common = common;
         this.hazelcast = hazelcast;
         this.supervisor = supervisor;
         this.pool = pool;
-this.tallies = new TallyCalls(supervisor, log);
+        this.tallies = new TallyCalls(supervisor, log);
     }
 
     String answer(String line) {
@@ -50,9 +54,12 @@ this.tallies = new TallyCalls(supervisor, log);
                 case "commit-all" -> commitAll(Integer.parseInt(words[1]));
                 case "try-call" -> tryCall(words[1]);
                 case "record" -> tallies.record(Long.parseLong(words[1]));
-case "call-all" -> tallies.callAll(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]));
-case "entries" -> "entries=" + hazelcast.getMap(supervisor.name() + ".children").size();
-case "hold-pool" -> holdPool();
+                case "call-all" ->
+                    tallies.callAll(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]));
+                case "entries" ->
+                    "entries="
+                            + hazelcast.getMap(supervisor.name() + ".children").size();
+                case "hold-pool" -> holdPool();
                 case "release-pool" -> releasePool();
                 default -> common.run(words);
             };

@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.github.distributedsupervisor.RecordsUnderTest;
-import io.github.distributedsupervisor.TimeLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
+import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.faults.JobRuns.Counts;
 import io.github.distributedsupervisor.multijvm.faults.JobRuns.Fault;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Twenty scheduled methods run once on two nodes that are killed and split. The same methods run with ShedLock on the
@@ -32,17 +32,17 @@ class DatabaseJobsIT {
 
     @Test
     void eachRunHappensOnce() throws Exception {
- runThroughFaults("jobs", JobNode.Failover.AFTER_LEASE);
-}
+        runThroughFaults("jobs", JobNode.Failover.AFTER_LEASE);
+    }
 
-@Test
-@EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
-void fastFailoverLeavesOnlyShortGaps() throws Exception {
- Counts counts = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
- TimeLimits.check("longest gap of a job with fastFailover", counts.longestGap(), Duration.ofSeconds(2));
-}
+    @Test
+    @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+    void fastFailoverLeavesOnlyShortGaps() throws Exception {
+        Counts counts = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
+        TimeLimits.check("longest gap of a job with fastFailover", counts.longestGap(), Duration.ofSeconds(2));
+    }
 
-private Counts runThroughFaults(String name, JobNode.Failover failover) throws Exception {
+    private Counts runThroughFaults(String name, JobNode.Failover failover) throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create(name, 2, 20)) {
             cluster.addJobs(failover);
             cluster.start(0, 1);
@@ -104,7 +104,7 @@ private Counts runThroughFaults(String name, JobNode.Failover failover) throws E
                         .count(job -> job.startsWith(JobNode.ONCE))
                         .overlaps())
                 .isZero();
-return once;
+        return once;
     }
 
     /** Counts both kinds alike: a repeated run is double, and a due time is missed although a late run makes up for it. */

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.test.WitnessLog;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -28,8 +28,8 @@ class DatabaseNode {
     /** The system property that adds the jobs of a {@link JobNode}. Its value is their failover. */
     static final String WITH_JOBS = "witness.jobs";
 
-/** The system property that adds {@link Tally} children. */
-static final String WITH_TALLIES = "witness.tallies";
+    /** The system property that adds {@link Tally} children. */
+    static final String WITH_TALLIES = "witness.tallies";
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseNode.class);
 
@@ -52,15 +52,17 @@ static final String WITH_TALLIES = "witness.tallies";
                 .initializers((GenericApplicationContext context) ->
                         context.registerBean(NodeServices.class, () -> services));
         TallyLog tallies = new TallyLog(options.directory(), id);
-if (Boolean.getBoolean(WITH_TALLIES)) {
- application.initializers((GenericApplicationContext context) -> context.registerBean(DistributedSupervisorCustomizer.class, () -> Tally.onDemand(tallies)));
-}
-String failover = System.getProperty(WITH_JOBS);
-if (failover != null) {
+        if (Boolean.getBoolean(WITH_TALLIES)) {
+            application.initializers((GenericApplicationContext context) ->
+                    context.registerBean(DistributedSupervisorCustomizer.class, () -> Tally.onDemand(tallies)));
+        }
+        String failover = System.getProperty(WITH_JOBS);
+        if (failover != null) {
             JobLog log = new JobLog(options.directory().resolve(options.node()).toString());
             application
                     .sources(JobNode.class)
-                    .initializers((GenericApplicationContext context) -> JobNode.register(context, log, JobNode.Failover.valueOf(failover)));
+                    .initializers((GenericApplicationContext context) ->
+                            JobNode.register(context, log, JobNode.Failover.valueOf(failover)));
         }
         ConfigurableApplicationContext context = application.run();
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);

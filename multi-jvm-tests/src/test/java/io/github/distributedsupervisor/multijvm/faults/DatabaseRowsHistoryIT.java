@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.RecordsUnderTest;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.github.distributedsupervisor.RecordsUnderTest;
+
 /** Both nodes read and increment durable counters that fall asleep and wake, while nodes, network and database fail. */
 @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
 class DatabaseRowsHistoryIT {

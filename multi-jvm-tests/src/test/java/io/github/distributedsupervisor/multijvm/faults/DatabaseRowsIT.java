@@ -1,15 +1,16 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
-import java.time.Duration;
-import static org.awaitility.Awaitility.await;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import java.io.IOException;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What is different when rows own the children: less happens in an outage, and more after the loss of the only node. */
 @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
@@ -36,7 +37,7 @@ class DatabaseRowsIT {
             node.ask(move);
             cluster.assertStay(Kind.ACTIVE, DatabaseCluster.LEASE.multipliedBy(3), 0, 1);
             assertThat(cluster.logOf(0)).contains("no child can wake or move while the database does not answer");
-assertThat(node.ask("where " + running)).containsEntry("host", host).containsEntry("running", 1L);
+            assertThat(node.ask("where " + running)).containsEntry("host", host).containsEntry("running", 1L);
             assertThat(node.ask("commit " + running + " 1")).containsEntry("count", 2L);
             assertThat(tallies.childrenThat(TallyLog.Kind.STARTED, began)).isZero();
             assertThat(cluster.states().stoppedAfter(began)).isEmpty();
@@ -44,7 +45,8 @@ assertThat(node.ask("where " + running)).containsEntry("host", host).containsEnt
             cluster.network.heal();
             assertThat(tallies.callAll(0, Tally.READ, Tally.BUSY, CHILDREN)).isEqualTo(CHILDREN);
             node.ask(move);
-            Tallies.patiently("the move").until(() -> node.ask("where " + running).get("host") == 1 - host);
+            Tallies.patiently("the move")
+                    .until(() -> node.ask("where " + running).get("host") == 1 - host);
             assertThat(node.ask("count " + running)).containsEntry("count", 2L);
             cluster.judge(1);
         }
@@ -67,20 +69,27 @@ assertThat(node.ask("where " + running)).containsEntry("host", host).containsEnt
             cluster.awaitRole(1, role -> role.containsKey(Kind.WAITING.name()));
             assertThat(tallies.callAll(1, Tally.READ, Tally.BUSY, CHILDREN)).isEqualTo(CHILDREN);
             assertThat(tallies.callAll(1, Tally.ADD, "new", CHILDREN)).isEqualTo(CHILDREN);
-            await().pollInterval(Duration.ofMillis(200)).until(() -> jobsThatRan(cluster, killed), ran -> ran.containsAll(idleJobs));
+            await().pollInterval(Duration.ofMillis(200))
+                    .until(() -> jobsThatRan(cluster, killed), ran -> ran.containsAll(idleJobs));
             long served = System.nanoTime();
             assertThat(jobsThatRan(cluster, killed)).hasSameElementsAs(idleJobs);
             assertThat(cluster.role(1)).containsKey(Kind.WAITING.name());
 
             cluster.awaitActive(1);
             cluster.commitAll(1);
-            Tallies.patiently("all jobs").until(() -> jobsThatRan(cluster, killed).size() == JobNode.JOBS);
-            assertThat(cluster.processes.referee().gaps()).hasSize(CHILDREN)
+            Tallies.patiently("all jobs")
+                    .until(() -> jobsThatRan(cluster, killed).size() == JobNode.JOBS);
+            assertThat(cluster.processes.referee().gaps())
+                    .hasSize(CHILDREN)
                     .allSatisfy(gap -> assertThat(gap.duration()).isGreaterThan(TOLERANCE));
             cluster.awaySince(killed, "running children");
             cluster.judge(1);
-            System.out.println("SEEN jobs_between_runs=" + idleJobs.size() + " start_of_application_ms=" + Duration.ofNanos(ready - killed).toMillis());
-            TimeLimits.check("until sleeping children, new ones and jobs run, after the application has started", Duration.ofNanos(served - ready), SOON);
+            System.out.println("SEEN jobs_between_runs=" + idleJobs.size() + " start_of_application_ms="
+                    + Duration.ofNanos(ready - killed).toMillis());
+            TimeLimits.check(
+                    "until sleeping children, new ones and jobs run, after the application has started",
+                    Duration.ofNanos(served - ready),
+                    SOON);
         }
     }
 
@@ -96,10 +105,13 @@ assertThat(node.ask("where " + running)).containsEntry("host", host).containsEnt
 
     /** A job that the kill has met in a run must wait like any running child. */
     private static List<String> jobsBetweenRuns(DatabaseCluster cluster) throws Exception {
-        return cluster.database.query("select child_name from supervised_child where position('~between-runs' in content) > 0");
+        return cluster.database.query(
+                "select child_name from supervised_child where position('~between-runs' in content) > 0");
     }
 
     private static List<String> jobsThatRan(DatabaseCluster cluster, long nanos) throws IOException {
-        return JobRuns.read(cluster.processes.directory(), List.of()).begunAfter(nanos).stream().filter(job -> job.startsWith(JobNode.ONCE)).toList();
+        return JobRuns.read(cluster.processes.directory(), List.of()).begunAfter(nanos).stream()
+                .filter(job -> job.startsWith(JobNode.ONCE))
+                .toList();
     }
 }

@@ -1,14 +1,15 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.github.distributedsupervisor.RecordsUnderTest;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A cluster of the last release with many sleeping children is switched to rows under load, then back, and then again. */
 @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
@@ -27,7 +28,9 @@ class DatabaseRowsSwitchIT {
 
     @Test
     void everyStateAndReminderOutlastsTheSwitchAndTheWayBack() throws Exception {
-        assertThat(ClassPaths.LAST_RELEASE).as("the jars that .ci/release builds").isDirectory();
+        assertThat(ClassPaths.LAST_RELEASE)
+                .as("the jars that .ci/release builds")
+                .isDirectory();
         try (DatabaseCluster created = DatabaseCluster.create("rows-switch", 4, 0)) {
             cluster = created;
             tallies = new Tallies(cluster);
@@ -38,7 +41,8 @@ class DatabaseRowsSwitchIT {
             openWithASmallHeap();
             tallies.assertLinearizable();
             assertThat(cluster.database.number("select sum(octet_length(content)) from supervised_child"))
-                    .as("the bytes in the table, against those of the heap").isGreaterThan((long) SMALL_HEAP_MB << 20);
+                    .as("the bytes in the table, against those of the heap")
+                    .isGreaterThan((long) SMALL_HEAP_MB << 20);
         }
     }
 
@@ -98,7 +102,8 @@ class DatabaseRowsSwitchIT {
 
     /** Runs the statement that the refused node has printed. The release then sets reminders and leaves due_at as it is. */
     private void goBack() throws Exception {
-        Matcher advice = Pattern.compile("UPDATE supervisor_group SET nodes = '' .*").matcher(cluster.logOf(1));
+        Matcher advice =
+                Pattern.compile("UPDATE supervisor_group SET nodes = '' .*").matcher(cluster.logOf(1));
         assertThat(advice.find()).isTrue();
         cluster.database.execute(advice.group());
         cluster.useRelease(ClassPaths.LAST_RELEASE);
@@ -115,7 +120,7 @@ class DatabaseRowsSwitchIT {
     private void openWithASmallHeap() throws Exception {
         cluster.node(0).kill();
         cluster.useTheBuild();
-        
+
         cluster.useHeap(SMALL_HEAP_MB + "m");
         tallies.startRecording(0);
         cluster.awaitActive(0);
@@ -127,9 +132,13 @@ class DatabaseRowsSwitchIT {
     }
 
     private void awaitSleepersOnlyInRows(int index) {
-        Tallies.patiently("a small map").until(() -> cluster.node(index).ask("entries").get("entries"), entries -> entries < SAMPLE);
-        Tallies.patiently("all due times").until(
-                () -> cluster.database.number("select count(*) from supervised_child where phase = 'PASSIVE' and due_at = 0"), rows -> rows == 0);
+        Tallies.patiently("a small map")
+                .until(() -> cluster.node(index).ask("entries").get("entries"), entries -> entries < SAMPLE);
+        Tallies.patiently("all due times")
+                .until(
+                        () -> cluster.database.number(
+                                "select count(*) from supervised_child where phase = 'PASSIVE' and due_at = 0"),
+                        rows -> rows == 0);
         done("sleeping children are only in the table");
     }
 
@@ -137,14 +146,18 @@ class DatabaseRowsSwitchIT {
     private void assertChildrenWork(int index, int ringing, int checked) throws Exception {
         long began = System.nanoTime();
         tallies.awaitProgress(index);
-        Tallies.patiently("the reminders").until(() -> tallies.childrenThat(TallyLog.Kind.REMINDED, began), rung -> rung == ringing);
-        assertThat(tallies.callAll(index, Tally.CHECK, GROUP, checked)).as("children with their state and reminder").isEqualTo(checked);
+        Tallies.patiently("the reminders")
+                .until(() -> tallies.childrenThat(TallyLog.Kind.REMINDED, began), rung -> rung == ringing);
+        assertThat(tallies.callAll(index, Tally.CHECK, GROUP, checked))
+                .as("children with their state and reminder")
+                .isEqualTo(checked);
         done(checked + " children are checked");
     }
 
     private void done(String step) {
         long now = System.nanoTime();
-        System.out.println("SEEN " + step + ": " + Duration.ofNanos(now - stepBegan).toMillis() + " ms");
+        System.out.println(
+                "SEEN " + step + ": " + Duration.ofNanos(now - stepBegan).toMillis() + " ms");
         stepBegan = now;
     }
 }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import java.util.List;
 import java.io.IOException;
+import java.util.List;
 
 /** An empty database in the PostgreSQL that {@code .ci/postgresql --namespace} runs in a network namespace. */
 final class FaultDatabase implements AutoCloseable {
@@ -31,14 +31,14 @@ final class FaultDatabase implements AutoCloseable {
     }
 
     List<String> query(String sql) throws IOException, InterruptedException {
- return execute(NAME, sql).lines().toList();
-}
+        return execute(NAME, sql).lines().toList();
+    }
 
-long number(String sql) throws IOException, InterruptedException {
- return Long.parseLong(query(sql).get(0));
-}
+    long number(String sql) throws IOException, InterruptedException {
+        return Long.parseLong(query(sql).get(0));
+    }
 
-private static String execute(String database, String sql) throws IOException, InterruptedException {
+    private static String execute(String database, String sql) throws IOException, InterruptedException {
         return FaultNetwork.run(
                 "ip netns exec " + NAMESPACE + " psql -XAt -v ON_ERROR_STOP=1 -h 127.0.0.1 -p 5432 -U postgres "
                         + database,

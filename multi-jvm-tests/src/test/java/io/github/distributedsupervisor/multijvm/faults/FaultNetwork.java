@@ -237,7 +237,7 @@ final class FaultNetwork implements AutoCloseable {
         if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new IllegalStateException(command + ": " + output.strip());
         }
-return output;
+        return output;
     }
 
     private void remove() {

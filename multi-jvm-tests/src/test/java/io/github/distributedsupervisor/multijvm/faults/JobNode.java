@@ -42,9 +42,12 @@ class JobNode {
 
     private final JobLog log;
 
-    enum Failover { AFTER_LEASE, FAST }
+    enum Failover {
+        AFTER_LEASE,
+        FAST
+    }
 
-JobNode(JobLog log) {
+    JobNode(JobLog log) {
         this.log = log;
     }
 
@@ -63,7 +66,11 @@ JobNode(JobLog log) {
         context.registerBean(JobLog.class, () -> log);
         for (int i = 0; i < BEANS; i++) {
             String locked = LOCKED + i;
-            if (failover == Failover.FAST) { context.registerBean(ONCE + i, FastJobs.class, () -> new FastJobs(log)); } else { context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log)); }
+            if (failover == Failover.FAST) {
+                context.registerBean(ONCE + i, FastJobs.class, () -> new FastJobs(log));
+            } else {
+                context.registerBean(ONCE + i, OnceJobs.class, () -> new OnceJobs(log));
+            }
             context.registerBean(
                     locked,
                     LockedJobs.class,
@@ -139,32 +146,42 @@ JobNode(JobLog log) {
     }
 
     /** Spring does not inherit the schedule of a method. */
-static class FastJobs extends OnceJobs {
+    static class FastJobs extends OnceJobs {
 
-FastJobs(JobLog log) { super(log); }
+        FastJobs(JobLog log) {
+            super(log);
+        }
 
-@Override
-@Scheduled(cron = "* * * * * *", zone = "UTC")
-@OncePerCluster(fastFailover = true)
-void everySecond() { run(); }
+        @Override
+        @Scheduled(cron = "* * * * * *", zone = "UTC")
+        @OncePerCluster(fastFailover = true)
+        void everySecond() {
+            run();
+        }
 
-@Override
-@Scheduled(cron = "*/3 * * * * *", zone = "UTC")
-@OncePerCluster(fastFailover = true)
-void everyThirdSecond() { run(); }
+        @Override
+        @Scheduled(cron = "*/3 * * * * *", zone = "UTC")
+        @OncePerCluster(fastFailover = true)
+        void everyThirdSecond() {
+            run();
+        }
 
-@Override
-@Scheduled(fixedRate = 1_000)
-@OncePerCluster(fastFailover = true)
-void atRate() { run(); }
+        @Override
+        @Scheduled(fixedRate = 1_000)
+        @OncePerCluster(fastFailover = true)
+        void atRate() {
+            run();
+        }
 
-@Override
-@Scheduled(fixedDelay = 700)
-@OncePerCluster(fastFailover = true)
-void withDelay() { run(); }
-}
+        @Override
+        @Scheduled(fixedDelay = 700)
+        @OncePerCluster(fastFailover = true)
+        void withDelay() {
+            run();
+        }
+    }
 
-/** A lock ends at most 10 s after a crash. It lasts at least 500 ms, because clocks can differ a little. */
+    /** A lock ends at most 10 s after a crash. It lasts at least 500 ms, because clocks can differ a little. */
     static class LockedJobs {
 
         private static final Duration AT_MOST = Duration.ofSeconds(10);

@@ -115,11 +115,15 @@ final class JobRuns {
     }
 
     /** The jobs of which a run began after this time. */
-List<String> begunAfter(long nanos) {
- return jobs.keySet().stream().filter(job -> jobs.get(job).values().stream().flatMap(Collection::stream).anyMatch(run -> run.begin() > nanos)).toList();
-}
+    List<String> begunAfter(long nanos) {
+        return jobs.keySet().stream()
+                .filter(job -> jobs.get(job).values().stream()
+                        .flatMap(Collection::stream)
+                        .anyMatch(run -> run.begin() > nanos))
+                .toList();
+    }
 
-Counts count(Predicate<String> kind) {
+    Counts count(Predicate<String> kind) {
         return jobs.entrySet().stream()
                 .filter(each -> kind.test(each.getKey()))
                 .map(each -> count(each.getKey(), each.getValue()))

@@ -1,14 +1,16 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import java.io.IOException;
-import org.springframework.util.FileSystemUtils;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.springframework.util.FileSystemUtils;
+
 /** A PostgreSQL with a synchronous replica, in the network namespace of the {@link FaultDatabase}. */
 final class ReplicatedDatabase implements AutoCloseable {
 
-    static final String URL = "jdbc:postgresql://%1$s:5433,%1$s:5434/postgres?user=postgres&targetServerType=primary".formatted(FaultNetwork.DATABASE_ADDRESS);
+    static final String URL = "jdbc:postgresql://%1$s:5433,%1$s:5434/postgres?user=postgres&targetServerType=primary"
+            .formatted(FaultNetwork.DATABASE_ADDRESS);
 
     private final Path folder;
     private final Thread hook = new Thread(this::stop);
@@ -33,7 +35,8 @@ final class ReplicatedDatabase implements AutoCloseable {
 
     /** Lets the waiting commits succeed with a warning, so that others can read what the promotion will lose. */
     void cancelWaitingCommits() throws IOException, InterruptedException {
-        run("psql -X -h 127.0.0.1 -p 5433 -c \"select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'\"");
+        run(
+                "psql -X -h 127.0.0.1 -p 5433 -c \"select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'\"");
     }
 
     void losePrimaryAndPromote() throws IOException, InterruptedException {
@@ -47,7 +50,8 @@ final class ReplicatedDatabase implements AutoCloseable {
 
     private String run(String script) throws IOException, InterruptedException {
         return FaultNetwork.run(
-                "ip netns exec " + FaultDatabase.NAMESPACE + " setpriv --reuid postgres --regid postgres --init-groups sh -e",
+                "ip netns exec " + FaultDatabase.NAMESPACE
+                        + " setpriv --reuid postgres --regid postgres --init-groups sh -e",
                 """
                 cd %s
                 PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -1)

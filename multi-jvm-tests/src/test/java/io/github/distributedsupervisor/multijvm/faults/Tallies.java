@@ -1,16 +1,17 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
-import java.io.IOException;
-import java.util.Map;
-import org.awaitility.core.ConditionFactory;
-import java.util.TreeMap;
-import java.time.Duration;
 import static org.awaitility.Awaitility.await;
-import java.util.stream.Collectors;
+
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
 import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
 
 /** Lets the nodes of a cluster call {@link Tally} children, and judges what they have logged. */
 final class Tallies {
@@ -41,7 +42,8 @@ final class Tallies {
     long callAll(int index, String message, String group, int count) throws InterruptedException {
         long sum = 0;
         for (int from = 0; from < count; from += IN_ONE_COMMAND) {
-            String command = "call-all " + message + " " + group + " " + from + " " + Math.min(count, from + IN_ONE_COMMAND);
+            String command =
+                    "call-all " + message + " " + group + " " + from + " " + Math.min(count, from + IN_ONE_COMMAND);
             Map<String, Long> answer = cluster.node(index).ask(command);
             assertThat(answer).as(command).containsEntry("failed", 0L);
             sum += answer.get("sum");
@@ -50,14 +52,21 @@ final class Tallies {
     }
 
     void awaitAsleep(String group, int count) {
-        patiently("sleeping rows").until(
-                () -> cluster.database.number("select count(*) from supervised_child where phase = 'PASSIVE' and child_name like 'tally:" + group + "-%'"),
-                rows -> rows == count);
+        patiently("sleeping rows")
+                .until(
+                        () -> cluster.database.number(
+                                "select count(*) from supervised_child where phase = 'PASSIVE' and child_name like 'tally:"
+                                        + group + "-%'"),
+                        rows -> rows == count);
     }
 
     /** How many children have logged this after a time. */
     long childrenThat(Kind kind, long nanos) throws IOException {
-        return lines().stream().filter(line -> line.kind() == kind && line.began() > nanos).map(Line::name).distinct().count();
+        return lines().stream()
+                .filter(line -> line.kind() == kind && line.began() > nanos)
+                .map(Line::name)
+                .distinct()
+                .count();
     }
 
     /** Waits until further counters have counted, slept and woken, and then reads all of them through a node. */
@@ -73,7 +82,8 @@ final class Tallies {
         List<Line> lines = lines();
         List<String> violations = CounterHistory.violations(lines);
         System.out.println("SCENARIO " + cluster.processes.scenario() + " "
-                + new TreeMap<>(lines.stream().collect(Collectors.groupingBy(Line::kind, Collectors.counting()))) + " violations=" + violations.size());
+                + new TreeMap<>(lines.stream().collect(Collectors.groupingBy(Line::kind, Collectors.counting())))
+                + " violations=" + violations.size());
         assertThat(violations).isEmpty();
     }
 

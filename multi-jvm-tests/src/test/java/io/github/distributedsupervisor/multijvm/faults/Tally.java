@@ -1,20 +1,19 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
-import java.util.Arrays;
-import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import io.github.distributedsupervisor.Child;
+import java.util.Arrays;
 import java.util.Random;
-import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
-import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
-import java.nio.ByteBuffer;
 
 /** A durable counter that starts on demand and soon sleeps again. It uses only what the last release has too. */
 @Durable
@@ -80,7 +79,10 @@ final class Tally implements Child, Stateful<byte[]> {
             }
             case RING -> context.remind(RING, BETWEEN_RINGS);
             default -> {
-                return Arrays.equals(filling, ownFilling()) && ownTime().equals(context.reminders().get(FILL)) ? 1L : 0L;
+                return Arrays.equals(filling, ownFilling())
+                                && ownTime().equals(context.reminders().get(FILL))
+                        ? 1L
+                        : 0L;
             }
         }
         return 1L;
@@ -121,7 +123,10 @@ final class Tally implements Child, Stateful<byte[]> {
 
     @Override
     public byte[] captureState() {
-        return ByteBuffer.allocate(Long.BYTES + filling.length).putLong(count).put(filling).array();
+        return ByteBuffer.allocate(Long.BYTES + filling.length)
+                .putLong(count)
+                .put(filling)
+                .array();
     }
 
     @Override

@@ -1,20 +1,19 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import org.slf4j.Logger;
 import io.github.distributedsupervisor.DistributedSupervisor;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.atomic.AtomicLong;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.CompletableFuture;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
+import java.time.Duration;
+import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.Random;
-import io.github.distributedsupervisor.multijvm.faults.TallyLog.Kind;
-import io.github.distributedsupervisor.multijvm.faults.TallyLog.Line;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The commands with which a {@link DatabaseNode} calls {@link Tally} children. */
 final class TallyCalls {
@@ -42,7 +41,8 @@ final class TallyCalls {
     /** Reads and increments until the process ends. No call waits for another, so many meet each fault. */
     String record(long seed) {
         Random random = new Random(seed);
-        var unused = caller.scheduleWithFixedDelay(() -> call(choose(random), random.nextBoolean()), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = caller.scheduleWithFixedDelay(
+                () -> call(choose(random), random.nextBoolean()), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         return "recording=1";
     }
 

@@ -1,15 +1,16 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
+import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.charset.StandardCharsets;
-import java.io.FileOutputStream;
-import java.io.UncheckedIOException;
-import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
-import java.io.IOException;
+
 /** What the {@link Tally} children and their callers do, in one file for each process. All processes share the clock. */
 final class TallyLog {
 
@@ -32,7 +33,12 @@ final class TallyLog {
 
         static Line parse(String text) {
             String[] words = text.split(" ", -1);
-            return new Line(Kind.valueOf(words[0]), words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
+            return new Line(
+                    Kind.valueOf(words[0]),
+                    words[1],
+                    Long.parseLong(words[2]),
+                    Long.parseLong(words[3]),
+                    Long.parseLong(words[4]));
         }
     }
 

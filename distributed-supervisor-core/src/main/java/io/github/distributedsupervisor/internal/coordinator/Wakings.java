@@ -1,0 +1,118 @@
+package io.github.distributedsupervisor.internal.coordinator;
+
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.decisions.SpecChanges;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.transport.NodeReply;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Starts children that sleep, are in quarantine, or start with their first message. Control thread only. */
+record Wakings(
+        NodeContext context,
+        Coordinator coordinator,
+        CoordinatedRecords records,
+        ChildTypes types,
+        Claims claims,
+        Assignments assignments) {
+
+    /**
+     * Starts a child for which a message is waiting, if it is asleep or has an on-demand type, and has a child of a
+     * lost node claimed before the others. Answers with its node if it runs again soon, and NONE when there is no such
+     * child.
+     *
+     * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it
+     */
+    void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
+        coordinator.read(name, replyTo, record -> {
+            if (record != null
+                    && known != null
+                    && record.spec().notes().suspended()
+                    && record.phase() == Phase.RELEASED) {
+                // without its declaration, it is an ordinary child of its on-demand type
+                resume(
+                        record,
+                        SpecChanges.merge(record.spec(), known, context.time().epochMillis()),
+                        replyTo);
+            } else if (record != null && record.phase() == Phase.PASSIVE) {
+                resume(record, reply -> {
+                    if (reply.status() == NodeReply.Status.OK) {
+                        assignments.await(name, node -> replyTo.accept(NodeReply.runsOn(node)));
+                    } else {
+                        replyTo.accept(reply);
+                    }
+                });
+            } else if (record != null && context.directory().view().needsClaim(record)) {
+                assignments.call(name, node -> replyTo.accept(NodeReply.runsOn(node)));
+            } else if (record != null && record.live()) {
+                replyTo.accept(NodeReply.ok(record.incarnation()));
+            } else if (known == null) {
+                replyTo.accept(NodeReply.NONE);
+            } else {
+                coordinator.start(Objects.requireNonNullElse(types.onDemand(name), known), UUID.randomUUID(), replyTo);
+            }
+        });
+    }
+
+    /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
+    void wakeForRun(String name) {
+        Consumer<NodeReply> nobody = reply -> {};
+        records.read(name, nobody, record -> {
+            if (record != null && record.phase() == Phase.PASSIVE) {
+                resume(record, nobody);
+            }
+        });
+    }
+
+    /**
+     * Releases a child from quarantine.
+     *
+     * @param seen the id of the start request that created the quarantined child. If this child is no longer in
+     *     quarantine, the request was repeated, and is answered with OK again
+     */
+    void releaseFromQuarantine(String name, @Nullable UUID seen, Consumer<NodeReply> replyTo) {
+        coordinator.read(name, replyTo, record -> {
+            if (record != null
+                    && record.phase() == Phase.QUARANTINED
+                    && (seen == null || record.startId().equals(seen))) {
+                resume(record, replyTo);
+            } else if (record != null && record.live() && record.startId().equals(seen)) {
+                replyTo.accept(NodeReply.ok(record.incarnation()));
+            } else {
+                replyTo.accept(NodeReply.NONE);
+            }
+        });
+    }
+
+    private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
+        resume(record, record.spec(), replyTo);
+    }
+
+    private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
+        String node = context.directory().view().placementOf(spec);
+        if (node != null && record.phase() == Phase.PASSIVE && context.records().mayTakeAtOnce(record)) {
+            // one statement instead of two; if the claim fails, the child sleeps on
+            claims.claimAt(node, record, StartReason.WAKE, reply -> {});
+            replyTo.accept(NodeReply.ok(record.incarnation()));
+            return;
+        }
+        ChildRecord resumed = record.withSpec(spec).resumed(node, context.time().epochMillis());
+        records.write(record, resumed, Records.Condition.NONE, replyTo, outcome -> {
+            if (!outcome.applied()) {
+                replyTo.accept(NodeReply.RETRY);
+                return;
+            }
+            if (node != null) {
+                claims.claimAt(node, record.name(), resumed.incarnation(), StartReason.WAKE, reply -> {});
+            }
+            replyTo.accept(NodeReply.ok(record.incarnation()));
+        });
+    }
+}

@@ -1,0 +1,68 @@
+package io.github.distributedsupervisor.internal.store;
+
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes the changes of this node's children: in their rows, and in the map if others need them or the database is down. Any thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // saves are repeated, and the map is repaired
+record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRows sleeping, Timer timer) {
+
+    /** How long a running child waits for the map, so that operators read their own changes. */
+    private static final long RUNNING_MILLIS = 100;
+
+    CompletableFuture<Outcome> save(ChildRecord before, ChildRecord update) {
+
+        ChildRecord next = ChildRecord.same(before, update) ? before : Registry.resultOf(before, update);
+        return writes.save(next, waitFor(before, next))
+                .thenComposeAsync(
+                        result -> switch (result) {
+                            case SAVED -> afterSave(before, next);
+                            case SUPERSEDED -> {
+                                repair.note(next.name());
+                                yield CompletableFuture.completedFuture(Outcome.of(false, before));
+                            }
+                            case UNKNOWN, REFUSED -> withoutRow(before, next);
+                        },
+                        Runnable::run);
+    }
+
+    /** The caller of a first start is told that the child is stored. A later start has been stored with its claim. */
+    private static Wait waitFor(ChildRecord before, ChildRecord next) {
+        if (next.established() && !before.established()) {
+            return Wait.UNTIL_DECIDED;
+        }
+        return next.runsAgainAfter(before) ? Wait.NOT_AT_ALL : Wait.BRIEFLY;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a change of the state alone keeps the object
+    private CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
+        Outcome saved = Outcome.of(true, next).stored(true);
+        boolean runsOn = next.continuesRunOf(before);
+        if (runsOn && next.spec() == before.spec()) {
+            return CompletableFuture.completedFuture(saved);
+        }
+        if (RowRules.rests(next)) {
+            sleeping.changed();
+        }
+        return timer.within(runsOn ? RUNNING_MILLIS : Takes.MAP_MILLIS, hints.publish(before, next))
+                .thenApplyAsync(inTime -> saved, Runnable::run);
+    }
+
+    /** Goes on when the map has the change. If the map is silent, the row may still come first. */
+    private CompletableFuture<Outcome> withoutRow(ChildRecord before, ChildRecord next) {
+        CompletableFuture<Outcome> result = hints.publish(before, next)
+                .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
+        timer.unlessDone(result, Takes.MAP_MILLIS, () -> {
+            CompletableFuture<Boolean> stored = writes.isSaved(next, Wait.UNTIL_DECIDED);
+            stored.thenAcceptAsync(
+                    saved -> result.complete(
+                            Outcome.of(saved, saved ? next : before).stored(saved)),
+                    Runnable::run);
+            result.whenCompleteAsync((outcome, failure) -> stored.complete(false), Runnable::run);
+        });
+        return result;
+    }
+}
