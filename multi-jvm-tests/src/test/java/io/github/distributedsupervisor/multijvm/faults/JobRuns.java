@@ -114,6 +114,15 @@ final class JobRuns {
                 .add(run);
     }
 
+    /** The jobs of which a run began after this time. */
+    List<String> begunAfter(long nanos) {
+        return jobs.keySet().stream()
+                .filter(job -> jobs.get(job).values().stream()
+                        .flatMap(Collection::stream)
+                        .anyMatch(run -> run.begin() > nanos))
+                .toList();
+    }
+
     Counts count(Predicate<String> kind) {
         return jobs.entrySet().stream()
                 .filter(each -> kind.test(each.getKey()))
