@@ -64,6 +64,14 @@
       <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the order of the build: its application.yaml must not be on the class path of the other nodes. -->
+    <dependency>
+      <groupId>io.github.distributedsupervisor</groupId>
+      <artifactId>accounts</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- ShedLock runs beside @OncePerCluster, to compare. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

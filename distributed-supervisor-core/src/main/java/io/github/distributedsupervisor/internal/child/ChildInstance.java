@@ -48,7 +48,7 @@ final class ChildInstance {
 
     private volatile boolean endRequested;
     private volatile @Nullable Termination termination;
-    private volatile @Nullable Throwable failure;
+    private volatile @Nullable Throwable failure; private @Nullable SupervisorException unconfirmed;
 
     ChildInstance(ChildProcess process, ChildContext context, InstanceMaker maker, ProcessServices services) {
         this.process = process;
@@ -203,8 +203,7 @@ final class ChildInstance {
             Thread.currentThread().interrupt();
             throw new SupervisorException("interrupted: " + what + " of child '" + name + "' may be lost", e);
         } catch (ExecutionException | TimeoutException e) {
-            kept.cancel(false);
-            throw new SupervisorException(what + " of child '" + name + "' was not confirmed and may be lost", e);
+            kept.cancel(false); unconfirmed = new SupervisorException(what + " of child '" + name + "' was not confirmed and may be lost", e); throw unconfirmed;
         } finally {
             checkpointing = null;
         }
@@ -294,6 +293,9 @@ final class ChildInstance {
     boolean crashed() {
         return failure != null;
     }
+
+/** Whether a stop or a change without confirmation has caused the crash, so that the next instance may succeed. */
+boolean crashedThroughNoFault() { return crashed() && (process.wasInterrupted() || Objects.equals(failure, unconfirmed)); }
 
     /** Can be called on any thread. */
     synchronized void requestTermination() {

@@ -40,11 +40,7 @@ public final class ChildProcess implements RunningChild {
     private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
     private final ChildThreads threads;
     private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NONE);
-    private final Object threadLock = new Object();
-    private @Nullable Thread thread;
-    private @Nullable CompletableFuture<@Nullable Void> idle;
-    /** Whether the owner is told about the next turn. Guarded by the thread lock. */
-    private boolean reportsTurn;
+    private final ThreadSlot thread = new ThreadSlot();
     /** Counts the steps of this child. Never 0. Written only by the thread that runs the child. */
     private volatile int steps = 1;
 
@@ -252,37 +248,18 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public int currentStep() {
-        synchronized (threadLock) {
-            reportsTurn = true;
-            return thread != null || mustWait() ? steps : 0;
-        }
+    public int currentStep() { return thread.watch() || mustWait() ? steps : 0;
     }
 
     @Override
-    public StackTraceElement[] currentStack() {
-        synchronized (threadLock) {
-            return thread == null ? new StackTraceElement[0] : thread.getStackTrace();
-        }
+    public StackTraceElement[] currentStack() { return thread.stack();
     }
 
     @Override
-    public CompletableFuture<@Nullable Void> whenIdle() {
-        synchronized (threadLock) {
-            if (thread == null) {
-                return CompletableFuture.completedFuture(null);
-            }
-            if (idle == null) {
-                idle = new CompletableFuture<>();
-            }
-            return idle;
-        }
+    public CompletableFuture<@Nullable Void> whenIdle() { return thread.whenIdle();
     }
 
-    boolean isOwnThread() {
-        synchronized (threadLock) {
-            return thread == Thread.currentThread();
-        }
+    boolean isOwnThread() { return thread.isCurrent();
     }
 
     @Override
@@ -391,12 +368,7 @@ public final class ChildProcess implements RunningChild {
         if (!turn.compareAndSet(Turn.WAITS_FOR_THREAD, Turn.RUNS)) {
             return; // another thread has taken this turn
         }
-        boolean reports;
-        synchronized (threadLock) {
-            thread = Thread.currentThread();
-            reports = reportsTurn;
-            reportsTurn = false;
-        }
+        boolean reports = thread.enter();
         late = over;
         try {
             if (reports) {
@@ -407,16 +379,7 @@ public final class ChildProcess implements RunningChild {
                 Thread.interrupted();
             }
         } finally {
-            CompletableFuture<@Nullable Void> waited;
-            synchronized (threadLock) {
-                thread = null;
-                waited = idle;
-                idle = null;
-                Thread.interrupted();
-            }
-            if (waited != null) {
-                waited.complete(null);
-            }
+            thread.leave();
             turn.set(Turn.NONE);
             if (hasMoreToDo()) {
                 wake();
@@ -587,12 +550,7 @@ public final class ChildProcess implements RunningChild {
     }
 
     void interrupt() {
-        interrupted = true;
-        synchronized (threadLock) {
-            if (thread != null) {
-                thread.interrupt();
-            }
-        }
+        interrupted = true; thread.interrupt();
     }
 
     /** Whether a stop has interrupted this child. Can be called on any thread. */

@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public class ChildHost implements Host, ProcessOwner {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
+    
 
     private final ConcurrentMap<String, HostedChild> children = new ConcurrentHashMap<>();
     /** The children that go to sleep when they are idle. */
@@ -63,7 +63,7 @@ public class ChildHost implements Host, ProcessOwner {
 
     private final PastInstances pastInstances = new PastInstances();
     final RecordWriter writer;
-    private final CrashRestarts restarts;
+    private final CrashRestarts restarts; private final OwnEnds ends;
     final AbandonedChildren abandoned;
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
@@ -140,7 +140,7 @@ public class ChildHost implements Host, ProcessOwner {
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
         this.confirmed =
-                new ConfirmedChanges(this, records, threads, parts.limits().quorum());
+                new ConfirmedChanges(this, records, threads, parts.limits().quorum()); this.ends = new OwnEnds(this, restarts, confirmed, time);
     }
 
     // ---- any thread
@@ -376,57 +376,11 @@ public class ChildHost implements Host, ProcessOwner {
                 }));
     }
 
-    @Override
-    public void failedToStart(RunningChild process, Throwable thrown) {
-        // not on the control thread, because the methods of an exception can be user code
-        ChildFailure failure = FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
-        onControl(process, child -> {
-            if (child.leaving()) {
-                return; // the running stop does the rest
-            }
-            if (thrown instanceof ChildDeclinedException) {
-                LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
-                removeForGood(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
-            } else if (child.record().established()
-                    && (child.record().spec().restart() != Restart.TEMPORARY
-                            || thrown instanceof ChildStateUnreadableException)) { // its state must be kept
-                LOG.warn("child '{}' failed to start again: {}", child.name, failure.summary());
-                restarts.restart(child, failure);
-            } else {
-                removeForGood(child, failure, NodeReply.failed(failure));
-            }
-        });
-    }
+@Override public void failedToStart(RunningChild process, Throwable thrown) { ends.failedToStart(process, thrown); }
 
-    @Override
-    public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
-        ChildFailure failure = thrown == null ? null : crash(process, thrown);
-        long thrownBytes = FailureText.bytesOf(thrown);
-        onControl(process, child -> {
-            events.stopped(child, reason, thrown, thrownBytes);
-            Runnable restartOrRemove = () -> {
-                if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
-                    restarts.restart(child, failure);
-                } else {
-                    removeForGood(child, failure, NodeReply.RETRY);
-                }
-            };
-            if (child.leaving()) {
-                child.endsWhileLeaving(restartOrRemove); // the running stop does the rest, unless it is given up
-            } else {
-                restartOrRemove.run();
-            }
-        });
-    }
+@Override public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) { ends.ended(process, reason, thrown); }
 
-    /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
-    private ChildFailure crash(RunningChild process, Throwable thrown) {
-        HostedChild child = children.get(process.name());
-        if (child != null && child.isCurrent(process) && !child.leaving()) {
-            LOG.warn("child '{}' crashed{}", child.name, FailureText.adviceOnCrash(thrown), LogText.of(thrown));
-        }
-        return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
-    }
+
 
     /** Removes a child for good after it has stopped: writes a tombstone. */
     void removeForGood(HostedChild child, @Nullable ChildFailure failure, NodeReply reply) {
@@ -470,15 +424,7 @@ public class ChildHost implements Host, ProcessOwner {
         return confirmed.commit(process, record -> record.checkpointed(state), records.isStored());
     }
 
-    @Override
-    public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
-        UnaryOperator<ChildRecord> end = record -> !record.live()
-                ? record
-                : (receipts == null ? record : record.checkpointed(receipts)).stopping(time.epochMillis());
-        return process.isDurable()
-                ? confirmed.commit(process, end, records.isStored())
-                : confirmed.change(process, end);
-    }
+@Override public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) { return ends.terminating(process, receipts); }
 
     @Override
     public CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due) {

@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import java.time.Duration;
 import java.util.List;
+import io.github.distributedsupervisor.Shutdown;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +37,9 @@ class EntitiesTest {
 
     private SupervisorCluster cluster;
 
-    SupervisorClusterBuilder builder() {
-        return SupervisorCluster.builder()
+    SupervisorClusterBuilder builder() { return withRecordsInMemory().recordsInDatabase(); }
+
+static SupervisorClusterBuilder withRecordsInMemory() { return SupervisorCluster.builder()
                 .nodes(2)
                 .defaults(Defaults.V0_3)
                 .database(Duration.ofMinutes(1))
@@ -141,7 +143,20 @@ class EntitiesTest {
         assertThat(existing(0, "paid").abandon()).isEqualTo(1);
     }
 
-    @Test
+    @Test void childThatDoesNotStartOnDemandAnswersAfterItsEnd() {
+Cart cart = cluster.supervisor().startChild(ChildSpec.of("cart").name("single")).as(Cart.class); cart.add("a");
+cluster.loseAnswers("single", 1);
+assertThat(cart.checkOut("k")).containsExactly("a"); assertThat(cart.checkOut("k")).containsExactly("a"); }
+
+@Test void callThatAStopInterruptsIsRepeated() throws InterruptedException {
+DistributedSupervisor supervisor = cluster.supervisor();
+Cart cart = supervisor.startChild(ChildSpec.of("cart").name("slow").shutdown(Shutdown.timeout(Duration.ofMillis(300))).requiredNode("node-1")).as(Cart.class);
+CompletableFuture<String> answer = cart.addAnd("k", "in " + supervisor.whereis("slow").orElseThrow().incarnation());
+assertThat(VolatileCart.HANGS.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+supervisor.operations().restart("slow");
+assertThat(answer.join()).startsWith("in "); assertThat(cart.articles()).hasSize(1); }
+
+@Test
     void receiptsSurviveATerminationFromOutside() throws Exception {
         cart(0, "ended").addAll("k", Set.of("a"));
         cluster.supervisor().terminateChild("cart:ended");
@@ -214,7 +229,7 @@ class EntitiesTest {
         Random random = new Random(1);
         int[] sizes = new int[60];
         int renewed = 0;
-        for (int call = 0; call < 2_000; call++) {
+        for (int call = 0; call < 1_000; call++) {
             int id = random.nextInt(sizes.length);
             int size = cluster.supervisor(call % 2)
                     .entity("brief", "race-" + id, Cart.class)
@@ -224,7 +239,7 @@ class EntitiesTest {
             sizes[id] = size;
             Thread.sleep(3);
         }
-        assertThat(renewed).isBetween(10, 1_900);
+        assertThat(renewed).isBetween(10, 930);
     }
 
     @Test

@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 @SupervisedChild(value = "volatile", onDemand = true)
 class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
-    private final CompletableFuture<String> waiting = new CompletableFuture<>();
+    static final Semaphore HANGS = new Semaphore(0);
+
+private final CompletableFuture<String> waiting = new CompletableFuture<>();
     private List<String> lines = new ArrayList<>();
     private ChildContext context;
 
@@ -60,7 +62,8 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
         if (action.contains("save")) {
             context.checkpoint();
         }
-        if (action.contains("end")) {
+        if (action.equals("in " + context.incarnation())) { hang(); }
+if (action.contains("end")) {
             context.terminate();
         }
         if (action.contains("crash")) {
@@ -69,7 +72,9 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
         return action.equals("wait") ? waiting : CompletableFuture.completedFuture(action.repeat(1_000));
     }
 
-    @Override
+    private static void hang() { HANGS.release(); try { new CountDownLatch(1).await(); } catch (InterruptedException e) { throw new IllegalStateException(e); } }
+
+@Override
     public List<String> checkOut(String key) {
         context.terminate();
         return lines;

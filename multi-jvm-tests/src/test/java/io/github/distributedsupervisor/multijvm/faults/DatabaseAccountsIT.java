@@ -78,7 +78,6 @@ class DatabaseAccountsIT {
             during("transfer 2500", "pause", () -> pause(replica));
             during("transfer 2500", "split", this::split);
             during("transfer 2500", "restart of the database", DatabaseAccountsIT::restartDatabase);
-            audit();
         }
     }
 
@@ -90,9 +89,7 @@ class DatabaseAccountsIT {
                     .until(() -> Integer.parseInt(ask("hosted " + victim)) >= 30);
             assertThat(during("deposit " + (1 - victim), "kill", () -> kill(victim)))
                     .isEqualTo("{200=3000}");
-            audit();
-            launch(victim);
-            awaitBoth();
+            launch(victim); awaitBoth();
         }
     }
 
@@ -103,11 +100,11 @@ class DatabaseAccountsIT {
         String statuses = processes[CLIENTS].inputReader().readLine();
         System.out.println("SEEN " + load + ", " + name + ": statuses " + statuses);
         assertThat(statuses).as("see %s", logs).isNotNull();
-        return statuses;
+        awaitAudit(); return statuses;
     }
 
     /** The second reading follows one without payments under way, so nothing changes during it. */
-    private void audit() throws IOException {
+    private void awaitAudit() throws IOException {
         await().atMost(PATIENCE).until(() -> ask("audit 0"), line -> line.startsWith("under_way=0 "));
         assertThat(ask("audit 0")).isEqualTo("under_way=0 created=0 wrong_accounts=0");
     }

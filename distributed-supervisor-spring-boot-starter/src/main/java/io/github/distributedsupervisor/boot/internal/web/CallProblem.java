@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
+import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
@@ -61,7 +62,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
     }
 
     private static CallProblem ofLibrary(Throwable failure) {
-        if (failure instanceof ChildNotFoundException) {
+        if (failure instanceof ChildNotFoundException || (failure instanceof StreamEndedException ended && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
             return with(HttpStatus.NOT_FOUND, "There is nothing with this id.");
         }
         if (failure instanceof InvalidNameException) {
@@ -81,7 +82,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         }
         if (failure instanceof ChildUnavailableException
                 || failure instanceof MailboxFullException
-                || failure instanceof NodeUnavailableException) {
+                || failure instanceof NodeUnavailableException || failure instanceof StreamEndedException) {
             CallProblem problem =
                     with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
             problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
