@@ -27,7 +27,8 @@ public final class MeasuredNode {
 
     private final Contestant contestant;
     private final Map<Boolean, LongFunction<CompletionStage<?>>> calls = new HashMap<>();
-    private int started; private @Nullable QuoteSource quotes;
+    private int started;
+    private @Nullable QuoteSource quotes;
     private @Nullable CalledNames called;
 
     /** What a process runs. */
@@ -47,8 +48,8 @@ public final class MeasuredNode {
         AWAIT_NODES,
         /** Answers calls per second, and the median and p99 of single calls in microseconds. 1 is remote, 0 local. */
         CALL,
-/** Answers what {@link QuoteSource#measure} returns. */
-STREAM,
+        /** Answers what {@link QuoteSource#measure} returns. */
+        STREAM,
         /** Starts this many more objects, and answers the starts per second. */
         START,
         /** Answers how many children run in this process. */
@@ -69,11 +70,17 @@ STREAM,
     public static void main(String[] arguments) throws Exception {
         HostProcess.endOnFailure();
         MeasuredNode node = new MeasuredNode(create(Kind.valueOf(arguments[0]), Integer.parseInt(arguments[1])));
-        System.out.println(ANSWER);
+        serve((command, number) -> node.answer(Command.valueOf(command), number));
+ }
+
+ interface Answers { double[] to(String command, int number) throws Exception; }
+
+ static void serve(Answers answers) throws Exception {
+ System.out.println(ANSWER);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", 2);
-            double[] answer = node.answer(Command.valueOf(words[0]), Integer.parseInt(words[1]));
+            double[] answer = answers.to(words[0], Integer.parseInt(words[1]));
             System.out.println(ANSWER
                     + Arrays.stream(answer).mapToObj(number -> " " + number).collect(Collectors.joining()));
         }
@@ -98,7 +105,11 @@ STREAM,
                 contestant.awaitNodes(number);
                 yield new double[0];
             }
-            case CALL -> call(number == 1); case STREAM -> { quotes = quotes == null ? contestant.quotes() : quotes; yield quotes.measure(); }
+            case CALL -> call(number == 1);
+            case STREAM -> {
+                quotes = quotes == null ? contestant.quotes() : quotes;
+                yield quotes.measure();
+            }
             case START -> new double[] {start(number)};
             case RUNNING -> new double[] {EchoChild.RUNNING.get()};
             case HEAP -> new double[] {(double) Rounds.heap()};

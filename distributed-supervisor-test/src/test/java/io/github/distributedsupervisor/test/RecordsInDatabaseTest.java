@@ -51,7 +51,7 @@ class RecordsInDatabaseTest {
         }
 
         @Override
-        public Object handleCall(Object message) {
+        public Object onCall(Object message) {
             if (message instanceof Duration delay) {
                 context.remind("later", context.now().plus(delay));
             }

@@ -65,6 +65,8 @@ public final class Streams {
     }
 
     /**
+     * The dependencies of the streams.
+     *
      * @param subscribers calls the subscribers, which may block
      * @param space the memory for the messages of this node
      * @param limit how many streams the node may serve, and how many it may read
@@ -163,7 +165,13 @@ public final class Streams {
         if (node.equals(parts.nodes().self())) {
             receive(sent, replyTo, mailboxes);
         } else {
-            parts.nodes().deliver(node, sent, sent.kind() == Envelope.Kind.SUBSCRIBE ? reply -> replyTo.accept(OpeningFailures.forChannel(reply)) : replyTo);
+            parts.nodes()
+                    .deliver(
+                            node,
+                            sent,
+                            sent.kind() == Envelope.Kind.SUBSCRIBE
+                                    ? reply -> replyTo.accept(OpeningFailures.forChannel(reply))
+                                    : replyTo);
         }
         if (route != null && !routes.containsKey(id)) {
             route.signal(Signal.Type.CANCEL, 0, reply -> {}); // the first one may have overtaken the call
