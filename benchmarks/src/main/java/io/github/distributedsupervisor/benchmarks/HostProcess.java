@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Another process of a benchmark, which runs the same program. It ends with the process that has started it. */
 final class HostProcess {
 
     private static final String HOST = "host";
     private static final String RUNNING = "running ";
-    private static final long LONGEST_MINUTES = 30;
+    private static final long LONGEST_MINUTES = 90;
 
     private final Process process;
 
@@ -36,6 +37,14 @@ final class HostProcess {
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
+    }
+
+    /** Takes the options like {@code -Dname=value} that a script has appended to the arguments. */
+    static void takeProperties(String[] arguments) {
+        Stream.of(arguments)
+                .filter(each -> each.startsWith("-D"))
+                .map(each -> each.substring(2).split("=", 2))
+                .forEach(pair -> System.setProperty(pair[0], pair[1]));
     }
 
     /** Whether these are the arguments of such a process. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "mariadb.url", matches = ".+")
 class MariaDbGuestIT extends GuestContract {
 
+    private static final String SCHEMA_RIGHTS = RecordsUnderTest.IN_DATABASE ? "CREATE, ALTER, INDEX" : "CREATE";
+
     private final TestDatabase root = TestDatabase.mariadb();
 
     @TempDir
@@ -27,7 +30,7 @@ class MariaDbGuestIT extends GuestContract {
                         "DROP DATABASE IF EXISTS " + name,
                         "CREATE DATABASE " + name,
                         "CREATE USER IF NOT EXISTS shop",
-                        "GRANT CREATE, SELECT, INSERT, UPDATE, DELETE ON " + name + ".* TO shop")
+                        "GRANT " + SCHEMA_RIGHTS + ", SELECT, INSERT, UPDATE, DELETE ON " + name + ".* TO shop")
                 .forEach(root.sql()::execute);
         allowConnections(100);
         return new TestDatabase(admin(name).url(), "shop", "");

@@ -7,11 +7,13 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -78,6 +80,7 @@ final class Replica implements AutoCloseable {
                 })
                 .properties(database.mode("shop"))
                 .properties(
+                        RecordsUnderTest.SETTING,
                         "spring.datasource.hikari.maximum-pool-size=" + POOL,
                         "distributed-supervisor.rebalance.stable-after=1h",
                         "distributed-supervisor.cluster.port="
@@ -93,6 +96,16 @@ final class Replica implements AutoCloseable {
 
     void startCounter(int number) {
         supervisor.startChild(ChildSpec.of("counter").name("counter-" + number));
+    }
+
+    void startSleepyCounter(int number) {
+        supervisor.startChild(ChildSpec.of("counter").name("counter-" + number).passivateAfter(Duration.ofMillis(200)));
+    }
+
+    /** Waits until only the table has the record of a counter. */
+    void awaitEvicted(int counter) {
+        Map<String, ?> map = context.getBean(HazelcastInstance.class).getMap(supervisor.name() + ".children");
+        await().during(Duration.ofSeconds(1)).until(() -> !map.containsKey("counter-" + counter));
     }
 
     int add(int counter, int amount) {
