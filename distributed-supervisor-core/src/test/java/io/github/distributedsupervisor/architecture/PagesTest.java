@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.architecture;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files, headings, tests, classes and messages to which the pages refer exist. */
 class PagesTest {
@@ -99,11 +99,11 @@ class PagesTest {
     void readmeLeadsToEveryPage() throws IOException {
         Path readme = ROOT.resolve("README.md");
         Path design = ROOT.resolve("docs/how-it-works.md");
-List<Path> reached = new ArrayList<>(List.of(readme));
-find(LINK, readme).map(readme::resolveSibling).forEach(reached::add);
-find(LINK, design).map(design::resolveSibling).forEach(reached::add);
+        List<Path> reached = new ArrayList<>(List.of(readme));
+        find(LINK, readme).map(readme::resolveSibling).forEach(reached::add);
+        find(LINK, design).map(design::resolveSibling).forEach(reached::add);
 
-assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
+        assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
     }
 
     private static List<String> deadLinks(Path page) throws IOException {
@@ -136,8 +136,9 @@ assertThat(pages()).filteredOn(page -> !reached.contains(page)).isEmpty();
     private static List<Path> pages() throws IOException {
         try (Stream<Path> top = Files.list(ROOT);
                 Stream<Path> examples = Files.list(ROOT.resolve("examples"));
-Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            List<Path> pages = Stream.of(top, docs, examples.map(example -> example.resolve("README.md"))).flatMap(files -> files)
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            List<Path> pages = Stream.of(top, docs, examples.map(example -> example.resolve("README.md")))
+                    .flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
             assertThat(pages).contains(ROOT.resolve("README.md"));
@@ -148,8 +149,10 @@ Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
     /** Looks only into the sources, because other tests write into the build folders meanwhile. */
     private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> top = Files.list(ROOT); Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
-            for (Path folder : Stream.concat(top, examples).map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
+        try (Stream<Path> top = Files.list(ROOT);
+                Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
+            for (Path folder : Stream.concat(top, examples)
+                    .map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(folder)) {

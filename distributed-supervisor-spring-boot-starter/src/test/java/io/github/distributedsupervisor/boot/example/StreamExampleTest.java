@@ -1,5 +1,28 @@
 package io.github.distributedsupervisor.boot.example;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.test.SupervisorCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Scope;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+
 /** The stream that README shows. */
 class StreamExampleTest {
 
@@ -44,20 +67,26 @@ class StreamExampleTest {
 
     @Test
     void readmeShowsIt() throws IOException {
-        String source = Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+        String source =
+                Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
         String example = source.substring(source.indexOf("    interface Chat"), source.indexOf("    @Configuration"));
 
-        assertThat(Files.readString(Path.of("../README.md"))).contains(example.stripTrailing().stripIndent());
+        assertThat(Files.readString(Path.of("../README.md")))
+                .contains(example.stripTrailing().stripIndent());
     }
 
     @Test
     void deliversEarlierAndLaterLines() {
-        try (SupervisorCluster cluster = SupervisorCluster.builder().nodes(1).classes(Application.class).start()) {
+        try (SupervisorCluster cluster =
+                SupervisorCluster.builder().nodes(1).classes(Application.class).start()) {
             Chat chat = cluster.supervisor(0).entity("chat", "living room", Chat.class);
             List<String> seen = new CopyOnWriteArrayList<>();
             chat.say("earlier");
 
-            new ChatController(cluster.supervisor(0)).lines("living room").take(2).subscribe(seen::add);
+            new ChatController(cluster.supervisor(0))
+                    .lines("living room")
+                    .take(2)
+                    .subscribe(seen::add);
             await().until(() -> !seen.isEmpty());
             chat.say("later");
 

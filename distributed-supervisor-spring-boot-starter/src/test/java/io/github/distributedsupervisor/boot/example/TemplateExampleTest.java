@@ -1,23 +1,25 @@
 package io.github.distributedsupervisor.boot.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.springframework.context.annotation.Scope;
-import org.springframework.context.annotation.Bean;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.github.distributedsupervisor.Child;
-import java.util.concurrent.CompletableFuture;
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.Schedule;
-import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.test.SupervisorCluster;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import org.springframework.context.annotation.Scope;
+
 /** The template and the timeout that docs/children.md shows. */
 class TemplateExampleTest {
 
@@ -59,12 +61,20 @@ class TemplateExampleTest {
 
     @Test
     void startsFromTheTemplateAndOutwaitsTheCallTimeout() {
-        try (SupervisorCluster cluster = SupervisorCluster.builder().nodes(1).classes(Application.class).properties("distributed-supervisor.call-timeout=200ms").start()) {
+        try (SupervisorCluster cluster = SupervisorCluster.builder()
+                .nodes(1)
+                .classes(Application.class)
+                .properties("distributed-supervisor.call-timeout=200ms")
+                .start()) {
             DistributedSupervisor supervisor = cluster.supervisor(0);
-            Meter patient = supervisor.ref("meter:7").timeout(Duration.ofMinutes(2)).as(Meter.class);
+            Meter patient =
+                    supervisor.ref("meter:7").timeout(Duration.ofMinutes(2)).as(Meter.class);
 
             assertThat(patient.unitAfter(600).join()).isEqualTo("kWh");
-            assertThatThrownBy(() -> supervisor.child("meter:7", Meter.class).unitAfter(2_000).join())
+            assertThatThrownBy(() -> supervisor
+                            .child("meter:7", Meter.class)
+                            .unitAfter(2_000)
+                            .join())
                     .hasCauseInstanceOf(ChildCallTimeoutException.class);
         }
     }
