@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -76,6 +77,7 @@ class StreamExampleTest {
     }
 
     @Test
+    @Tag("slow")
     void deliversEarlierAndLaterLines() {
         try (SupervisorCluster cluster =
                 SupervisorCluster.builder().nodes(1).classes(Application.class).start()) {

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -60,6 +61,7 @@ class TemplateExampleTest {
     }
 
     @Test
+    @Tag("slow")
     void startsFromTheTemplateAndOutwaitsTheCallTimeout() {
         try (SupervisorCluster cluster = SupervisorCluster.builder()
                 .nodes(1)
