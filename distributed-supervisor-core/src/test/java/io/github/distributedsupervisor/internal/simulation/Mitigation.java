@@ -59,22 +59,22 @@ public enum Mitigation {
     FENCED_SAVES(Mode.DATABASE, 1580, "the store refuses the saves of a node that is not listed"),
     COMPARISON(Mode.DATABASE, 19, "after a loss, a takeover or a merge, the records are compared with the store"),
     AGREED_CHECKPOINT(Mode.DATABASE, 2697, "a checkpoint counts only when all listed nodes have agreed after it"),
-    TAKE_AS_READ(Mode.ROWS, null, "a take changes only a row that is as it was read"),
+    TAKE_AS_READ(Mode.ROWS, 10, "a take changes only a row that is as it was read"),
     TAKE_LEAPS(Mode.ROWS, null, "a take raises the revision above all that a host can still write"),
     TAKE_IN_TERM(Mode.ROWS, null, "a take needs a listed node, and the term in which the host was gone"),
-    ENTRY_COVERS(Mode.ROWS, null, "a take does not continue from an entry that is behind its row"),
-    ENTRY_AHEAD(Mode.ROWS, null, "a take continues from an entry that is ahead of its row"),
-    WAIT_FOR_HOST(Mode.ROWS, null, "a child with a host is taken only when that cannot run it any more"),
-    SAVE_COVERS(Mode.ROWS, null, "a host replaces only a row that its record covers"),
+    ENTRY_COVERS(Mode.ROWS, 1, "a take does not continue from an entry that is behind its row"),
+    ENTRY_AHEAD(Mode.ROWS, 125, "a take continues from an entry that is ahead of its row"),
+    WAIT_FOR_HOST(Mode.ROWS, 0, "a child with a host is taken only when that cannot run it any more"),
+    SAVE_COVERS(Mode.ROWS, 15, "a host replaces only a row that its record covers"),
     SAVE_NEVER_INSERTS(Mode.ROWS, null, "a host's save does not create a row"),
     ROW_CONFIRMS(Mode.ROWS, null, "only a changed row confirms a save"),
-    MAP_IS_A_HINT(Mode.ROWS, null, "the row is read before a name counts as free or taken"),
+    MAP_IS_A_HINT(Mode.ROWS, 6, "the row is read before a name counts as free or taken"),
     EVICT_SAVED(Mode.ROWS, null, "an entry leaves the map only when its row has it"),
-    POLL(Mode.ROWS, null, "sleeping children are loaded when they are due"),
-    REPAIR(Mode.ROWS, null, "the map gets the rows of children that are awake"),
-    RUN_ANNOUNCED(Mode.ROWS, null, "a job that may be taken at once begins a run only when its row says so"),
+    POLL(Mode.ROWS, 0, "sleeping children are loaded when they are due"),
+    REPAIR(Mode.ROWS, 3, "the map gets the rows of children that are awake"),
+    RUN_ANNOUNCED(Mode.ROWS, 17, "a job that may be taken at once begins a run only when its row says so"),
     REST_OF_TOLERANCE(Mode.ROWS, null, "a standby that takes the list early waits for the rest of the tolerance"),
-    REMAINDER_PASSED_ON(Mode.ROWS, null, "a change passes on what is left of that wait"),
+    REMAINDER_PASSED_ON(Mode.ROWS, 336, "a change passes on what is left of that wait"),
     MARK_WITH_ALL(Mode.ROWS, null, "the list is marked only when all its nodes are ready"),
     MARK_AFTER_WAIT(Mode.ROWS, null, "the list is not marked while a dropped node may have a lease"),
     MARK_WHEN_SAVED(Mode.ROWS, null, "the list is marked only when the rows have all entries"),
@@ -83,7 +83,7 @@ public enum Mitigation {
     final Mode mode;
     /**
      * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
-     * these rules have a script in {@link ScriptedFaultsTest}.
+     * these rules have a script in {@link ScriptedFaultsTest} or {@link RowRulesTest}.
      */
     final @Nullable Integer seed;
 
