@@ -248,18 +248,22 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public int currentStep() { return thread.watch() || mustWait() ? steps : 0;
+    public int currentStep() {
+        return thread.watch() || mustWait() ? steps : 0;
     }
 
     @Override
-    public StackTraceElement[] currentStack() { return thread.stack();
+    public StackTraceElement[] currentStack() {
+        return thread.stack();
     }
 
     @Override
-    public CompletableFuture<@Nullable Void> whenIdle() { return thread.whenIdle();
+    public CompletableFuture<@Nullable Void> whenIdle() {
+        return thread.whenIdle();
     }
 
-    boolean isOwnThread() { return thread.isCurrent();
+    boolean isOwnThread() {
+        return thread.isCurrent();
     }
 
     @Override
@@ -550,7 +554,8 @@ public final class ChildProcess implements RunningChild {
     }
 
     void interrupt() {
-        interrupted = true; thread.interrupt();
+        interrupted = true;
+        thread.interrupt();
     }
 
     /** Whether a stop has interrupted this child. Can be called on any thread. */

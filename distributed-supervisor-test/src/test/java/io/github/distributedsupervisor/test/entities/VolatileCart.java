@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 
 @SupervisedChild(value = "volatile", onDemand = true)
 class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     static final Semaphore HANGS = new Semaphore(0);
 
-private final CompletableFuture<String> waiting = new CompletableFuture<>();
+    private final CompletableFuture<String> waiting = new CompletableFuture<>();
     private List<String> lines = new ArrayList<>();
     private ChildContext context;
 
@@ -62,8 +64,10 @@ private final CompletableFuture<String> waiting = new CompletableFuture<>();
         if (action.contains("save")) {
             context.checkpoint();
         }
-        if (action.equals("in " + context.incarnation())) { hang(); }
-if (action.contains("end")) {
+        if (action.equals("in " + context.incarnation())) {
+            hang();
+        }
+        if (action.contains("end")) {
             context.terminate();
         }
         if (action.contains("crash")) {
@@ -72,9 +76,16 @@ if (action.contains("end")) {
         return action.equals("wait") ? waiting : CompletableFuture.completedFuture(action.repeat(1_000));
     }
 
-    private static void hang() { HANGS.release(); try { new CountDownLatch(1).await(); } catch (InterruptedException e) { throw new IllegalStateException(e); } }
+    private static void hang() {
+        HANGS.release();
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
-@Override
+    @Override
     public List<String> checkOut(String key) {
         context.terminate();
         return lines;
