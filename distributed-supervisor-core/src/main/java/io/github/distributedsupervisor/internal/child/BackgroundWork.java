@@ -32,6 +32,7 @@ public final class BackgroundWork {
 
     private @Nullable StopReason stopped;
     private boolean messageIsNext;
+    private int stepsRun;
 
     /** Something that keeps the instance awake, and ends with it. */
     public interface Activity {
@@ -148,7 +149,7 @@ public final class BackgroundWork {
                     && known.ofAnswer.element().origin() != instance.process().stepNumber()) {
                 known.steps.add(known.ofAnswer.remove().action());
             }
-            return !known.ofAnswer.isEmpty() || (!answerIsOpen && !known.steps.isEmpty());
+            return !known.ofAnswer.isEmpty() || (!answerIsOpen && !(known.steps.isEmpty() && known.unsaved.isEmpty()));
         }
     }
 
@@ -157,11 +158,18 @@ public final class BackgroundWork {
         if (!hasNext(answerIsOpen)) {
             return false;
         }
+        if (!answerIsOpen) {
+            instance.guard(() -> save(true)); // before the next message, whose answer may stay open for long
+            if (instance.crashed()) {
+                return true;
+            }
+        }
         if (messageIsNext && !answerIsOpen && messageWaits()) {
             messageIsNext = false;
             return false;
         }
         messageIsNext = true;
+        stepsRun++;
         Runnable next;
         synchronized (this) {
             Step first = open().ofAnswer.poll();
@@ -189,7 +197,7 @@ public final class BackgroundWork {
         if (late) {
             save(false);
         } else if (first) {
-            submit(() -> save(true));
+            instance.process().wake();
         }
     }
 
@@ -262,6 +270,11 @@ public final class BackgroundWork {
     public int runningStep() {
         ChildProcess process = instance.process();
         return process.delaysStop() && !process.awaitsAnswer() ? process.stepNumber() : 0;
+    }
+
+    /** A number that differs for each message, timer and handler. On the child's thread. */
+    public int methodNumber() {
+        return instance.process().stepNumber() + stepsRun;
     }
 
     public boolean messageWaits() {

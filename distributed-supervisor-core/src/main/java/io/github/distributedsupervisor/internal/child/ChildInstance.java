@@ -48,7 +48,8 @@ final class ChildInstance {
 
     private volatile boolean endRequested;
     private volatile @Nullable Termination termination;
-    private volatile @Nullable Throwable failure; private @Nullable SupervisorException unconfirmed;
+    private volatile @Nullable Throwable failure;
+    private @Nullable SupervisorException unconfirmed;
 
     ChildInstance(ChildProcess process, ChildContext context, InstanceMaker maker, ProcessServices services) {
         this.process = process;
@@ -203,7 +204,10 @@ final class ChildInstance {
             Thread.currentThread().interrupt();
             throw new SupervisorException("interrupted: " + what + " of child '" + name + "' may be lost", e);
         } catch (ExecutionException | TimeoutException e) {
-            kept.cancel(false); unconfirmed = new SupervisorException(what + " of child '" + name + "' was not confirmed and may be lost", e); throw unconfirmed;
+            kept.cancel(false);
+            unconfirmed =
+                    new SupervisorException(what + " of child '" + name + "' was not confirmed and may be lost", e);
+            throw unconfirmed;
         } finally {
             checkpointing = null;
         }
@@ -294,8 +298,10 @@ final class ChildInstance {
         return failure != null;
     }
 
-/** Whether a stop or a change without confirmation has caused the crash, so that the next instance may succeed. */
-boolean crashedThroughNoFault() { return crashed() && (process.wasInterrupted() || Objects.equals(failure, unconfirmed)); }
+    /** Whether a stop or a change without confirmation has caused the crash, so that the next instance may succeed. */
+    boolean crashedThroughNoFault() {
+        return crashed() && (process.wasInterrupted() || Objects.equals(failure, unconfirmed));
+    }
 
     /** Can be called on any thread. */
     synchronized void requestTermination() {

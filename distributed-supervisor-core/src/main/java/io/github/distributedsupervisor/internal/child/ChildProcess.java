@@ -240,6 +240,7 @@ public final class ChildProcess implements RunningChild {
         instance.messages().giveUpAnswers();
         open = false;
         timers.close();
+        instance.background().stop(reason); // before the capture, because a cancellation may change the state
         instance.quiesce();
         byte[] state = capture ? instance.state().capture() : null;
         instance.stop(reason, callOnStop);
@@ -248,18 +249,22 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public int currentStep() { return thread.watch() || mustWait() ? steps : 0;
+    public int currentStep() {
+        return thread.watch() || mustWait() ? steps : 0;
     }
 
     @Override
-    public StackTraceElement[] currentStack() { return thread.stack();
+    public StackTraceElement[] currentStack() {
+        return thread.stack();
     }
 
     @Override
-    public CompletableFuture<@Nullable Void> whenIdle() { return thread.whenIdle();
+    public CompletableFuture<@Nullable Void> whenIdle() {
+        return thread.whenIdle();
     }
 
-    boolean isOwnThread() { return thread.isCurrent();
+    boolean isOwnThread() {
+        return thread.isCurrent();
     }
 
     @Override
@@ -457,16 +462,22 @@ public final class ChildProcess implements RunningChild {
         return endIfRequested();
     }
 
+    /** A reentrant child that waits to end may need any of its work for its open answers. */
+    private boolean holdsOtherWork() {
+        return !instance.messages().reentrant() || instance.crashed();
+    }
+
     private boolean answerHasWork() {
-        return instance.background().hasNext(true);
+        return instance.background().hasNext(holdsOtherWork());
     }
 
     /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
     private boolean workForAnswer() {
-        boolean ran = instance.background().runNext(true);
+        boolean ran = instance.background().runNext(holdsOtherWork());
         if (ran && instance.crashed()) {
             instance.messages().giveUpAnswers();
             stopIfAnswered();
+            return endIfRequested();
         }
         return ran;
     }
@@ -550,7 +561,8 @@ public final class ChildProcess implements RunningChild {
     }
 
     void interrupt() {
-        interrupted = true; thread.interrupt();
+        interrupted = true;
+        thread.interrupt();
     }
 
     /** Whether a stop has interrupted this child. Can be called on any thread. */

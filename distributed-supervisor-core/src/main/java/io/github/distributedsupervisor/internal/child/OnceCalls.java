@@ -132,7 +132,9 @@ final class OnceCalls {
         running.put(call, repetitions);
         return new Delivery(delivery.envelope(), delivery.expiresAtNanos(), given -> {
             running.remove(call);
-            Reply reply = instance.crashedThroughNoFault() ? new Reply.Lost("the child was stopped during the call") : encoded(given);
+            Reply reply = instance.crashedThroughNoFault()
+                    ? new Reply.Lost("the child was stopped during the call")
+                    : encoded(given);
             if (isRefusal(reply)
                     && before != null
                     && Arrays.equals(before, instance.state().current())) {

@@ -2,19 +2,14 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.exception.ChildDeclinedException;
-import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.child.Delivery;
 import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.Reply;
-import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
@@ -24,7 +19,6 @@ import io.github.distributedsupervisor.internal.records.RecordChanges;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -46,8 +40,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the children of this node: starts them, restarts them after a crash, and writes each change into their records.
@@ -55,15 +47,14 @@ import org.slf4j.LoggerFactory;
  */
 public class ChildHost implements Host, ProcessOwner {
 
-    
-
     private final ConcurrentMap<String, HostedChild> children = new ConcurrentHashMap<>();
     /** The children that go to sleep when they are idle. */
     final Map<String, HostedChild> maySleep = new ConcurrentHashMap<>();
 
     private final PastInstances pastInstances = new PastInstances();
     final RecordWriter writer;
-    private final CrashRestarts restarts; private final OwnEnds ends;
+    private final CrashRestarts restarts;
+    private final OwnEnds ends;
     final AbandonedChildren abandoned;
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
@@ -140,7 +131,8 @@ public class ChildHost implements Host, ProcessOwner {
                 new DueRuns(this, threads, time, parts.limits().sweepInterval().toMillis());
         this.writer = new RecordWriter(this, records, threads);
         this.confirmed =
-                new ConfirmedChanges(this, records, threads, parts.limits().quorum()); this.ends = new OwnEnds(this, restarts, confirmed, time);
+                new ConfirmedChanges(this, records, threads, parts.limits().quorum());
+        this.ends = new OwnEnds(this, restarts, confirmed, time);
     }
 
     // ---- any thread
@@ -376,11 +368,15 @@ public class ChildHost implements Host, ProcessOwner {
                 }));
     }
 
-@Override public void failedToStart(RunningChild process, Throwable thrown) { ends.failedToStart(process, thrown); }
+    @Override
+    public void failedToStart(RunningChild process, Throwable thrown) {
+        ends.failedToStart(process, thrown);
+    }
 
-@Override public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) { ends.ended(process, reason, thrown); }
-
-
+    @Override
+    public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
+        ends.ended(process, reason, thrown);
+    }
 
     /** Removes a child for good after it has stopped: writes a tombstone. */
     void removeForGood(HostedChild child, @Nullable ChildFailure failure, NodeReply reply) {
@@ -424,7 +420,10 @@ public class ChildHost implements Host, ProcessOwner {
         return confirmed.commit(process, record -> record.checkpointed(state), records.isStored());
     }
 
-@Override public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) { return ends.terminating(process, receipts); }
+    @Override
+    public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
+        return ends.terminating(process, receipts);
+    }
 
     @Override
     public CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due) {

@@ -1,27 +1,28 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
-import io.github.distributedsupervisor.internal.support.Time;
-import org.jspecify.annotations.Nullable;
-import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
-import org.slf4j.Logger;
+import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
+import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.child.RestartDelay;
+import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.Restart;
-import org.slf4j.LoggerFactory;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
-import java.util.function.UnaryOperator;
-import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.child.RestartDelay;
 import java.util.concurrent.CompletableFuture;
-import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.ChildFailure;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Restarts or removes a child that has ended without an order. Called on the thread of the child. */
 record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirmed, Time time) {
 
-private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
 
     void failedToStart(RunningChild process, Throwable thrown) {
         // not on the control thread, because the methods of an exception can be user code
@@ -81,5 +82,4 @@ private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
                 ? confirmed.commit(process, end, host.writer.records.isStored())
                 : confirmed.change(process, end);
     }
-
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Reply;
@@ -24,6 +25,8 @@ public final class ClusterStreams implements Streams.Nodes {
     private final NodeDirectory directory;
     private final Transport transport;
     private final Timer timer;
+    /** Streams must still end after Hazelcast has stopped. */
+    private volatile String lastSelf = "";
 
     public ClusterStreams(NodeDirectory directory, Transport transport, Timer timer) {
         this.directory = directory;
@@ -45,12 +48,24 @@ public final class ClusterStreams implements Streams.Nodes {
 
     @Override
     public String self() {
-        return directory.self();
+        try {
+            String self = directory.self();
+            if (!self.equals(lastSelf)) {
+                lastSelf = self;
+            }
+            return self;
+        } catch (HazelcastInstanceNotActiveException e) {
+            return lastSelf;
+        }
     }
 
     @Override
     public boolean isMember(String node) {
-        return directory.isMember(node);
+        try {
+            return directory.isMember(node);
+        } catch (HazelcastInstanceNotActiveException e) {
+            return false;
+        }
     }
 
     @Override

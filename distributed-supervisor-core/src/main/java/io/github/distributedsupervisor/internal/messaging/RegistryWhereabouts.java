@@ -152,15 +152,33 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     private CompletableFuture<Found> wake(String name, boolean creates) {
-        return wake.apply(name, creates).thenComposeAsync(reply -> reply.status() == NodeReply.Status.NONE ? findRemains(name) : CompletableFuture.completedFuture(afterWake(name, reply)), Runnable::run); }
+        return wake.apply(name, creates)
+                .thenComposeAsync(
+                        reply -> reply.status() == NodeReply.Status.NONE
+                                ? findRemains(name)
+                                : CompletableFuture.completedFuture(afterWake(name, reply)),
+                        Runnable::run);
+    }
 
-/** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
-private CompletableFuture<Found> findRemains(String name) {
-return records.read(name).thenApplyAsync(record -> record == null || record.live() ? Found.NOTHING : Found.ended(record.state()), Runnable::run); }
+    /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
+    private CompletableFuture<Found> findRemains(String name) {
+        return records.read(name)
+                .thenApplyAsync(
+                        record -> record == null || record.live() ? Found.NOTHING : Found.ended(record.state()),
+                        Runnable::run);
+    }
 
-private Found afterWake(String name, NodeReply reply) {
-if (reply.status() == NodeReply.Status.OK || reply.status() == NodeReply.Status.TAKEN) { String node = reply.host(); return node == null ? Found.ON_ITS_WAY : Found.at(node); }
-return isOutage(reply) ? Found.delayed(String.valueOf(reply.text())) : Found.refused((types.startsOnDemand(name) ? "did not start with its first message: " : "cannot be found: ") + reply.text()); }
+    private Found afterWake(String name, NodeReply reply) {
+        if (reply.status() == NodeReply.Status.OK || reply.status() == NodeReply.Status.TAKEN) {
+            String node = reply.host();
+            return node == null ? Found.ON_ITS_WAY : Found.at(node);
+        }
+        return isOutage(reply)
+                ? Found.delayed(String.valueOf(reply.text()))
+                : Found.refused(
+                        (types.startsOnDemand(name) ? "did not start with its first message: " : "cannot be found: ")
+                                + reply.text());
+    }
 
     /** A message waits for the database as it waits for a node. */
     private boolean isOutage(NodeReply reply) {

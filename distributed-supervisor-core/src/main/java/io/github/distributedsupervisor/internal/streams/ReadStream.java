@@ -44,6 +44,7 @@ final class ReadStream implements Flow.Subscription {
     private boolean signalling = true;
 
     private int ticksInLink;
+    private int ticksWithoutElement;
     private int shutdownTicks;
 
     private enum Link {
@@ -227,6 +228,7 @@ final class ReadStream implements Flow.Subscription {
             receiver = Objects.requireNonNull(subscriber);
             frame = frames.peek();
             last = end;
+            ticksWithoutElement = 0;
             demand -= frame == null || demand == Long.MAX_VALUE ? 0 : 1;
         }
         if (frame == null) {
@@ -281,13 +283,15 @@ final class ReadStream implements Flow.Subscription {
     void tick(boolean shutsDown) {
         boolean checks;
         boolean silent;
+        boolean stalls;
         synchronized (this) {
             ticksInLink++;
+            stalls = ++ticksWithoutElement > CHECK_TICKS;
             silent = link == Link.ASKING && ticksInLink >= Streams.SILENT_TICKS;
             checks = link == Link.IDLE && ticksInLink >= CHECK_TICKS;
             if (checks) {
                 enter(Link.ASKING);
-            } else if (end != null && !end.ofSource() && ticksInLink >= CHECK_TICKS) {
+            } else if (end != null && !end.ofSource() && stalls) {
                 dropFrames();
             }
         }
@@ -296,7 +300,7 @@ final class ReadStream implements Flow.Subscription {
         } else if (silent) {
             ended(new Reply.Lost("it has been silent for " + Streams.SILENT_TICKS + " s"));
         } else if (checks) {
-            route.signal(Signal.Type.CHECK, 0, this::replied);
+            route.signal(stalls ? Signal.Type.CHECK : Signal.Type.READING, 0, this::replied);
         }
         proceed();
     }

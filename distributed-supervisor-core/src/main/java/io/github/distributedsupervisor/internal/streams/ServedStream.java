@@ -24,6 +24,9 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
     private static final int HEARTBEAT_TICKS = 5;
 
     private static final int TICKS_WITHOUT_LEASE = 5;
+    /** Any source may be a shared one that keeps elements for this subscriber, or lets others wait for it. */
+    private static final int STALLED_TICKS = 60;
+
     private static final Reply FORGOTTEN =
             Frames.interruption(Reason.UNREACHABLE, "that node has lost contact with this one");
 
@@ -35,6 +38,7 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
     private Saving saving = Saving.NEVER;
     private @Nullable Pull pull;
     private int silentTicks;
+    private int stalledTicks;
     private int ticksWithoutLease;
 
     private enum Stage {
@@ -161,11 +165,13 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
         Reply atOnce = null;
         synchronized (this) {
             silentTicks = 0;
+            boolean stalls = signal.type() == Signal.Type.CHECK;
+            stalledTicks = stalls ? stalledTicks : 0;
             buffer.frameArrived();
             if (signal.type() == Signal.Type.PULL && pull == null) {
                 pull = new Pull(signal.bytes(), replyTo);
             } else {
-                atOnce = hasLease() ? buffer.check() : Frames.NOTHING;
+                atOnce = stalls && hasLease() ? buffer.check() : Frames.NOTHING;
             }
         }
         if (atOnce != null) {
@@ -217,6 +223,11 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
             ticksWithoutLease = hasLease() ? 0 : ticksWithoutLease + 1;
             if (ticksWithoutLease >= TICKS_WITHOUT_LEASE) {
                 buffer.abort(Frames.stopped(StopReason.FENCED));
+            }
+            stalledTicks = isStalled() ? stalledTicks + 1 : 0;
+            if (stalledTicks >= STALLED_TICKS) {
+                buffer.abort(Frames.interruption(
+                        Reason.TOO_SLOW, "the subscriber has taken no element for " + STALLED_TICKS + " s"));
             }
             forsaken = ++silentTicks > Streams.SILENT_TICKS;
             if (silentTicks >= HEARTBEAT_TICKS) {

@@ -20,11 +20,13 @@ record Signal(Type type, long id, int bytes) {
     enum Type {
         /** Waits for elements or the end. */
         PULL,
-        /** The subscriber still has elements. Asks only whether the stream has ended. */
+        /** The subscriber still has elements. It takes none, and asks only whether the stream has ended. */
         CHECK,
         CANCEL,
         /** Asks for the numbers of the node. */
-        COUNT;
+        COUNT,
+        /** The subscriber is still taking the elements that it has. */
+        READING;
 
         byte code() {
             return (byte) ordinal();

@@ -31,6 +31,8 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private static final long SLOW_NANOS = 1_000_000;
     /** The first read ends only after so many slow elements in a row, so that a pause of the JVM does not end it. */
     private static final int SLOW_AT_FIRST = 4;
+    /** An endless publisher that a method has set off would otherwise keep the child's thread. */
+    private static final int MOST_PUSHED = 100_000;
 
     private final ServedStream stream;
     private final Origin origin;
@@ -49,6 +51,10 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private int busyStep;
 
     private int busyTicks;
+    /** The method that has pushed last, and how many elements. */
+    private int pushingMethod;
+
+    private int pushedByMethod;
 
     /** How the last element has come. */
     private enum Arrival {
@@ -213,10 +219,21 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         boolean pushed = work().isOwnThread();
         arrival = pushed ? Arrival.PUSHED_BY_CHILD : Arrival.FROM_OTHER_THREAD;
         // what the child pushes cannot wait for one subscriber: the publisher would drop it, or hold up the others
-        if (stream.hasRoom() || pushed) {
+        if (pushed && pushesWithoutEnd()) {
+            end(new Reply.Invalid("one method has pushed " + MOST_PUSHED
+                    + " elements into a stream; put publishOn before an operator that makes so many"));
+            cancelSource();
+        } else if (stream.hasRoom() || pushed) {
             request();
         }
         stream.flush();
+    }
+
+    private boolean pushesWithoutEnd() {
+        int method = work().methodNumber();
+        pushedByMethod = method == pushingMethod ? pushedByMethod + 1 : 1;
+        pushingMethod = method;
+        return pushedByMethod > MOST_PUSHED;
     }
 
     private void encode(Object element) {

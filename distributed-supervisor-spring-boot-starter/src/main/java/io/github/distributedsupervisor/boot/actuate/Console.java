@@ -135,6 +135,7 @@ final class Console {
             case "placement" -> tell("explain", request);
             case "history" -> tell("history", request);
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
+            case "streams" -> streams(request);
             case "forecast" -> tell("nodes", request);
             default -> found(null);
         });
@@ -198,6 +199,11 @@ final class Console {
                 events == null ? null : Integer.valueOf(events),
                 text(request, "sort"));
         return found(RoleViews.withRole(supervisors.find(supervisor), ofCluster));
+    }
+
+    private Answer streams(WebRequest request) {
+        DistributedSupervisor supervisor = supervisors.find(text(request, "supervisor"));
+        return found(supervisor == null ? null : supervisor.operations().streams());
     }
 
     private Answer tell(String topic, WebRequest request) {

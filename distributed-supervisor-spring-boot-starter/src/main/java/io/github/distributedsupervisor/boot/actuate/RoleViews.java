@@ -76,7 +76,7 @@ final class RoleViews {
         return new Summary(
                 supervisor.name(),
                 Node.of(local.node()),
-                List.of(HostingNode.of(local.node(), 0, null, null)),
+                List.of(HostingNode.of(local.node(), 0, null)),
                 local.lease(),
                 new Counts(0, 0),
                 Map.of(),

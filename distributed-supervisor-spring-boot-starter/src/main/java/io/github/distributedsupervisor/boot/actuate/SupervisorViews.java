@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
@@ -69,10 +68,9 @@ public final class SupervisorViews {
             SupervisorOverview overview = operations.overview();
             ChildPage page = found.page();
             List<HostingNode> nodes = new ArrayList<>();
-            Map<String, OpenStreams> streams = operations.streams();
             overview.nodes()
                     .forEach((node, children) -> nodes.add(
-                            HostingNode.of(node, children, overview.load().get(node), streams.get(node.id()))));
+                            HostingNode.of(node, children, overview.load().get(node))));
             Map<String, Long> types = new TreeMap<>();
             overview.children()
                     .byType()
@@ -126,7 +124,6 @@ public final class SupervisorViews {
      * @param children how many children it hosts; -1 when it did not answer
      * @param load how busy its process keeps the processors, from 0 to 1; null when it is not known
      * @param version the version of its application, or null
-     * @param streams its open streams; null when they are not known
      */
     public record HostingNode(
             String id,
@@ -136,24 +133,9 @@ public final class SupervisorViews {
             boolean draining,
             long children,
             @Nullable Double load,
-            @Nullable String version,
-            @Nullable OpenStreams streams) {
+            @Nullable String version) {
 
-        /** Without the number of streams. */
-        public HostingNode(
-                String id,
-                String name,
-                String address,
-                boolean local,
-                boolean draining,
-                long children,
-                @Nullable Double load,
-                @Nullable String version) {
-            this(id, name, address, local, draining, children, load, version, null);
-        }
-
-        static HostingNode of(
-                SupervisorNode node, long children, @Nullable Double load, @Nullable OpenStreams streams) {
+        static HostingNode of(SupervisorNode node, long children, @Nullable Double load) {
             return new HostingNode(
                     node.id(),
                     node.name(),
@@ -162,8 +144,7 @@ public final class SupervisorViews {
                     node.draining(),
                     children,
                     load,
-                    node.version(),
-                    streams);
+                    node.version());
         }
     }
 

@@ -56,6 +56,7 @@ async function refresh() {
 
 async function refreshSummary(signal) {
   const { search, status, type, node, sort, after } = state;
+  const streams = await read('streams', {}, signal).catch(() => ({}));
   try {
     summary = await read('children', { contains: search, status, type, node, sort, after, limit: PAGE }, signal);
   } catch (problem) {
@@ -67,7 +68,7 @@ async function refreshSummary(signal) {
   }
   showHealth(summary);
   showStatuses(summary);
-  showNodes(summary, whatIf, about.actions && ((action, target) => change('node', action, target)));
+  showNodes(summary, streams, whatIf, about.actions && ((action, target) => change('node', action, target)));
   showFilters(summary);
   showRows(summary);
 }

@@ -51,7 +51,7 @@ export function showStatuses({ statuses }) {
 
 const streams = (count) => `${count.toLocaleString('en')} ${count === 1 ? 'stream' : 'streams'}`;
 
-export function showNodes({ nodes, role }, onAsk, onChange) {
+export function showNodes({ nodes, role }, open, onAsk, onChange) {
   const most = Math.max(1, ...nodes.map((node) => node.children));
   sync(
     byId('nodes'),
@@ -74,8 +74,8 @@ export function showNodes({ nodes, role }, onAsk, onChange) {
       write(detail, [
         node.children < 0 ? 'does not answer' : children(node.children),
         node.draining && 'takes no children',
-        node.streams?.served > 0 && `serves ${streams(node.streams.served)}`,
-        node.streams?.read > 0 && `reads ${streams(node.streams.read)}`,
+        open[node.id]?.served > 0 && `serves ${streams(open[node.id].served)}`,
+        open[node.id]?.read > 0 && `reads ${streams(open[node.id].read)}`,
         node.load !== null && `${Math.round(100 * node.load)} % CPU`,
         node.version && `version ${node.version}`,
       ].filter(Boolean).join(' · '));

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

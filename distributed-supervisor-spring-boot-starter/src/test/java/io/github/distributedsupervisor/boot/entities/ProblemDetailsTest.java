@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.StreamEndedException;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
 import java.net.URI;
@@ -144,7 +145,8 @@ class ProblemDetailsTest {
                 case "name" -> supervisor.child("secret name", Desk.class).work(what);
                 case "unavailable" -> throw new ChildUnavailableException("secret");
                 case "full" -> throw new MailboxFullException("secret");
-                case "moved" -> throw new StreamEndedException(StreamEndedException.Reason.MOVED, "secret", null); case "late" -> throw new ChildCallTimeoutException("secret");
+                case "moved" -> throw new StreamEndedException(StreamEndedException.Reason.MOVED, "secret", null);
+                case "late" -> throw new ChildCallTimeoutException("secret");
                 case "unknown" -> throw new OutcomeUnknownException("secret", null);
                 case "handled" -> throw new NodeUnavailableException("secret");
                 default -> supervisor.entity("desk", what, Desk.class).work(what);
@@ -219,7 +221,8 @@ class ProblemDetailsTest {
             expect("name", 400, "");
             expect("unavailable", 503, "1");
             expect("full", 503, "1");
-            expect("moved", 503, "1"); expect("late", 504, "");
+            expect("moved", 503, "1");
+            expect("late", 504, "");
             expect("unknown", 504, "");
             expect("gone", 410, "");
             expect("unpaid", 402, "");

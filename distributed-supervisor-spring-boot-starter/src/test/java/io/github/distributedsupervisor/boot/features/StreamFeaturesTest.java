@@ -27,6 +27,7 @@ import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 /** Security, the caller's context, observations and meters apply to a stream as to a call. */
@@ -41,10 +42,15 @@ class StreamFeaturesTest {
         Flux<String> ofReactor();
 
         Publisher<String> consumed();
+
+        Flux<String> live();
+
+        void push();
     }
 
     static class NewsChild implements News, Child {
 
+        private final Sinks.Many<String> pushed = Sinks.many().replay().latest();
         private ChildContext context;
 
         @Override
@@ -68,6 +74,17 @@ class StreamFeaturesTest {
             return ReactiveSecurityContextHolder.getContext()
                     .map(security -> security.getAuthentication().getName())
                     .flux();
+        }
+
+        @Override
+        public Flux<String> live() {
+            String subscriber = seen();
+            return pushed.asFlux().map(each -> subscriber + ", pushed by " + seen());
+        }
+
+        @Override
+        public void push() {
+            pushed.tryEmitNext("");
         }
 
         @Override
@@ -116,6 +133,10 @@ class StreamFeaturesTest {
                                 .block())
                         .containsOnly("ann r1");
                 assertThat(Mono.from(news.consumed()).block()).isEqualTo("ann r1");
+                CompletableFuture<String> live = news.live().next().toFuture();
+                MDC.put("request", "r2");
+                news.push();
+                assertThat(live.join()).isEqualTo("ann r1, pushed by ann r2");
 
                 SecurityContextHolder.getContext().setAuthentication(user("USER"));
                 assertThatThrownBy(news.ofThread()::blockFirst).isInstanceOf(AccessDeniedException.class);

@@ -8,6 +8,8 @@ import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.test.ChildProbe;
 import java.io.IOException;
 import java.time.Duration;
@@ -187,5 +189,80 @@ class ProbedStreamsTest {
         assertThat(Viewer.of(probe.as(Other.class).missing()).failure).hasMessageContaining("has no method missing()");
         assertThatThrownBy(() -> consume(probe.child(), Flux.never(), heard::add))
                 .hasMessageContaining("only from the child's own methods");
+    }
+
+    @SupervisedChild(value = "reentrant-stage", reentrant = true)
+    public static class Reentrant extends StageChild {}
+
+    @Test
+    void reentrantChildThatStopsItselfCompletesItsAnswers() {
+        ChildProbe<Reentrant> reentrant = ChildProbe.of(Reentrant.class).start();
+        CompletableFuture<Object> result = new CompletableFuture<>();
+        CompletableFuture<Object> answer = reentrant
+                .as(Stage.class)
+                .mono(script(child -> Mono.create(sink -> child.context.consume(result, sink::success, sink::error))))
+                .toFuture();
+
+        reentrant.as(Stage.class).run(script(child -> {
+            child.context.stop();
+            return result.complete("late");
+        }));
+
+        assertThat(answer).isCompletedWithValue("late");
+        assertThat(reentrant.stopReason()).contains(StopReason.NORMAL);
+    }
+
+    @Test
+    void readerThatStallsForAMinuteReleasesItsSource() {
+        Viewer viewer = Viewer.of(
+                stage.stream(script(child -> Flux.range(0, 5_000).doOnCancel(() -> heard.add("cancelled")))), 1);
+        for (int i = 0; i < 5; i++) {
+            probe.advance(Duration.ofSeconds(51));
+            viewer.request(1);
+        }
+        assertThat(viewer.failure).isNull();
+
+        probe.advance(Duration.ofSeconds(70));
+
+        viewer.awaitEnd(StreamEndedException.Reason.TOO_SLOW);
+        assertThat(heard).containsExactly("cancelled");
+    }
+
+    @Test
+    void steadyReaderGetsAllElementsBeforeTheEnd() {
+        Viewer viewer = Viewer.of(stage.stream(script(child -> child.counts.asFlux())), 1);
+        stage.run(script(child -> Flux.range(0, 600).subscribe(each -> child.increment())));
+        probe.terminate();
+
+        for (int i = 0; i < 30; i++) {
+            probe.advance(Duration.ofSeconds(1));
+            viewer.request(20);
+        }
+
+        viewer.awaitEnd(StreamEndedException.Reason.TERMINATED);
+        assertThat(viewer.seen).hasSize(600);
+    }
+
+    @Test
+    void savedElementDoesNotWaitForTheAnswerToALaterMessage() {
+        Stage durable = ChildProbe.of(StageChild.Saved.class).start().as(Stage.class);
+        Viewer viewer = Viewer.of(durable.stream(script(child -> child.counts.asFlux())));
+        durable.run(script(StageChild::increment));
+
+        durable.run(script(child -> {
+            durable.mono(script(same -> Mono.never())).subscribe();
+            return child.increment();
+        }));
+
+        assertThat(viewer.seen).containsExactly(1, 2);
+    }
+
+    @Test
+    void moveKeepsWhatACancellationHasChanged() {
+        Viewer.of(stage.stream(script(child -> Flux.never().doOnCancel(child::increment))));
+
+        probe.move();
+
+        assertThat(stage.count()).isEqualTo(1);
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /** A slow subscriber holds up neither the others nor the child. */
 @Tag("slow")
@@ -99,5 +100,22 @@ class SlowSubscribersTest {
         soon().until(() -> gate.getQueueLength() == 20);
         Viewer.of(numbers).awaitElements(1_000);
         gate.release(20);
+    }
+
+    @Test
+    void endlessSourceThatAMethodSetsOffGivesTheThreadBack() {
+        Stage stage = theatre.start(0);
+        Flux<Object> endless = Flux.generate(sink -> sink.next(1));
+        Viewer pushed =
+                Viewer.of(stage.stream(script(child -> child.counts.asFlux().concatMap(each -> endless))));
+        Viewer paced = Viewer.of(
+                stage.stream(script(child ->
+                        child.counts.asFlux().publishOn(Schedulers.parallel()).concatMap(each -> endless))),
+                20_000);
+
+        stage.run(script(StageChild::increment));
+
+        assertThat(pushed.awaitFailure()).hasMessageMatching(".*(publishOn|behind the child).*");
+        paced.awaitElements(20_000);
     }
 }

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,5 +144,16 @@ class StreamFaultsTest {
                 theatre.cluster.supervisor().whereis(theatre.name).orElseThrow().status() == ChildStatus.PASSIVE);
 
         assertThat(stage.stream(ENDLESS).blockFirst()).isEqualTo(2);
+    }
+
+    @Test
+    void streamsEndWhenTheirOwnMemberHasStopped() {
+        Stage stage = theatre.start(0);
+        List<Viewer> viewers = List.of(Viewer.of(stage.stream(COUNTS)), Viewer.of(stage.stream(ENDLESS), 1));
+        stage.count();
+
+        theatre.cluster.kill(0);
+
+        viewers.forEach(viewer -> assertThat(viewer.awaitFailure()).isInstanceOf(StreamEndedException.class));
     }
 }

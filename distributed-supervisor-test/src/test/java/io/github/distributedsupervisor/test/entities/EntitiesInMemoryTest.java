@@ -2,7 +2,13 @@ package io.github.distributedsupervisor.test.entities;
 
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import org.junit.jupiter.api.Tag;
-/** The same with {@code cluster.records: memory}. */
-@Tag("slow") class EntitiesInMemoryTest extends EntitiesTest {
 
-@Override SupervisorClusterBuilder builder() { return withRecordsInMemory(); } }
+/** The same with {@code cluster.records: memory}. */
+@Tag("slow")
+class EntitiesInMemoryTest extends EntitiesTest {
+
+    @Override
+    SupervisorClusterBuilder builder() {
+        return withRecordsInMemory();
+    }
+}

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
@@ -18,7 +19,6 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
 import java.time.Duration;
 import java.util.List;
-import io.github.distributedsupervisor.Shutdown;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +37,12 @@ class EntitiesTest {
 
     private SupervisorCluster cluster;
 
-    SupervisorClusterBuilder builder() { return withRecordsInMemory().recordsInDatabase(); }
+    SupervisorClusterBuilder builder() {
+        return withRecordsInMemory().recordsInDatabase();
+    }
 
-static SupervisorClusterBuilder withRecordsInMemory() { return SupervisorCluster.builder()
+    static SupervisorClusterBuilder withRecordsInMemory() {
+        return SupervisorCluster.builder()
                 .nodes(2)
                 .defaults(Defaults.V0_3)
                 .database(Duration.ofMinutes(1))
@@ -143,20 +146,35 @@ static SupervisorClusterBuilder withRecordsInMemory() { return SupervisorCluster
         assertThat(existing(0, "paid").abandon()).isEqualTo(1);
     }
 
-    @Test void childThatDoesNotStartOnDemandAnswersAfterItsEnd() {
-Cart cart = cluster.supervisor().startChild(ChildSpec.of("cart").name("single")).as(Cart.class); cart.add("a");
-cluster.loseAnswers("single", 1);
-assertThat(cart.checkOut("k")).containsExactly("a"); assertThat(cart.checkOut("k")).containsExactly("a"); }
+    @Test
+    void childThatDoesNotStartOnDemandAnswersAfterItsEnd() {
+        Cart cart = cluster.supervisor()
+                .startChild(ChildSpec.of("cart").name("single"))
+                .as(Cart.class);
+        cart.add("a");
+        cluster.loseAnswers("single", 1);
+        assertThat(cart.checkOut("k")).containsExactly("a");
+        assertThat(cart.checkOut("k")).containsExactly("a");
+    }
 
-@Test void callThatAStopInterruptsIsRepeated() throws InterruptedException {
-DistributedSupervisor supervisor = cluster.supervisor();
-Cart cart = supervisor.startChild(ChildSpec.of("cart").name("slow").shutdown(Shutdown.timeout(Duration.ofMillis(300))).requiredNode("node-1")).as(Cart.class);
-CompletableFuture<String> answer = cart.addAnd("k", "in " + supervisor.whereis("slow").orElseThrow().incarnation());
-assertThat(VolatileCart.HANGS.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
-supervisor.operations().restart("slow");
-assertThat(answer.join()).startsWith("in "); assertThat(cart.articles()).hasSize(1); }
+    @Test
+    void callThatAStopInterruptsIsRepeated() throws InterruptedException {
+        DistributedSupervisor supervisor = cluster.supervisor();
+        Cart cart = supervisor
+                .startChild(ChildSpec.of("cart")
+                        .name("slow")
+                        .shutdown(Shutdown.timeout(Duration.ofMillis(300)))
+                        .requiredNode("node-1"))
+                .as(Cart.class);
+        CompletableFuture<String> answer = cart.addAnd(
+                "k", "in " + supervisor.whereis("slow").orElseThrow().incarnation());
+        assertThat(VolatileCart.HANGS.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+        supervisor.operations().restart("slow");
+        assertThat(answer.join()).startsWith("in ");
+        assertThat(cart.articles()).hasSize(1);
+    }
 
-@Test
+    @Test
     void receiptsSurviveATerminationFromOutside() throws Exception {
         cart(0, "ended").addAll("k", Set.of("a"));
         cluster.supervisor().terminateChild("cart:ended");

@@ -17,7 +17,7 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     static final Semaphore HANGS = new Semaphore(0);
 
-private final CompletableFuture<String> waiting = new CompletableFuture<>();
+    private final CompletableFuture<String> waiting = new CompletableFuture<>();
     private List<String> lines = new ArrayList<>();
     private ChildContext context;
 
@@ -62,8 +62,10 @@ private final CompletableFuture<String> waiting = new CompletableFuture<>();
         if (action.contains("save")) {
             context.checkpoint();
         }
-        if (action.equals("in " + context.incarnation())) { hang(); }
-if (action.contains("end")) {
+        if (action.equals("in " + context.incarnation())) {
+            hang();
+        }
+        if (action.contains("end")) {
             context.terminate();
         }
         if (action.contains("crash")) {
@@ -72,9 +74,16 @@ if (action.contains("end")) {
         return action.equals("wait") ? waiting : CompletableFuture.completedFuture(action.repeat(1_000));
     }
 
-    private static void hang() { HANGS.release(); try { new CountDownLatch(1).await(); } catch (InterruptedException e) { throw new IllegalStateException(e); } }
+    private static void hang() {
+        HANGS.release();
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
-@Override
+    @Override
     public List<String> checkOut(String key) {
         context.terminate();
         return lines;

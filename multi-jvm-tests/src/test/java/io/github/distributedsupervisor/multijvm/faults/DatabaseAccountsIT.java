@@ -89,7 +89,8 @@ class DatabaseAccountsIT {
                     .until(() -> Integer.parseInt(ask("hosted " + victim)) >= 30);
             assertThat(during("deposit " + (1 - victim), "kill", () -> kill(victim)))
                     .isEqualTo("{200=3000}");
-            launch(victim); awaitBoth();
+            launch(victim);
+            awaitBoth();
         }
     }
 
@@ -100,7 +101,8 @@ class DatabaseAccountsIT {
         String statuses = processes[CLIENTS].inputReader().readLine();
         System.out.println("SEEN " + load + ", " + name + ": statuses " + statuses);
         assertThat(statuses).as("see %s", logs).isNotNull();
-        awaitAudit(); return statuses;
+        awaitAudit();
+        return statuses;
     }
 
     /** The second reading follows one without payments under way, so nothing changes during it. */

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
-import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
@@ -12,6 +11,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -62,7 +62,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
     }
 
     private static CallProblem ofLibrary(Throwable failure) {
-        if (failure instanceof ChildNotFoundException || (failure instanceof StreamEndedException ended && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
+        if (failure instanceof ChildNotFoundException
+                || (failure instanceof StreamEndedException ended
+                        && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
             return with(HttpStatus.NOT_FOUND, "There is nothing with this id.");
         }
         if (failure instanceof InvalidNameException) {
@@ -82,7 +84,8 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         }
         if (failure instanceof ChildUnavailableException
                 || failure instanceof MailboxFullException
-                || failure instanceof NodeUnavailableException || failure instanceof StreamEndedException) {
+                || failure instanceof NodeUnavailableException
+                || failure instanceof StreamEndedException) {
             CallProblem problem =
                     with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
             problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
