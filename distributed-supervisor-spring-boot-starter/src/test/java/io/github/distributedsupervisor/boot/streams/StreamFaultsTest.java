@@ -152,7 +152,7 @@ class StreamFaultsTest {
         List<Viewer> viewers = List.of(Viewer.of(stage.stream(COUNTS)), Viewer.of(stage.stream(ENDLESS), 1));
         stage.count();
 
-        theatre.cluster.kill(0);
+        theatre.cluster.node(0).hazelcast().getLifecycleService().terminate();
 
         viewers.forEach(viewer -> assertThat(viewer.awaitFailure()).isInstanceOf(StreamEndedException.class));
     }
