@@ -213,7 +213,8 @@ public final class ChildSpec {
 
     /**
      * Removes the child with its state when it has received no message for some time. It first goes to {@linkplain
-     * #passivateAfter(Duration) sleep}, and is not woken for its removal. It stays while it has a timer or a reminder.
+     * #passivateAfter(Duration) sleep}, by default after two minutes, and is not woken for its removal.
+     * It stays while it has a timer or a reminder.
      *
      * @param idle the time without messages, from a millisecond to 100 years
      * @return a changed copy

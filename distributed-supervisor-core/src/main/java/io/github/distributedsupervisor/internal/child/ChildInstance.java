@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -35,6 +36,10 @@ final class ChildInstance {
     private final ChildProcess process;
     private final InstanceState state;
     final RunHandling runs;
+
+    /** How often the child has set or cancelled a reminder. */
+    int reminderChanges;
+
     private @Nullable ProcessOwner owner;
     private @Nullable Child child;
     /** The child, from its start until its factory is told that it stops. Guarded by this object. */
@@ -92,6 +97,10 @@ final class ChildInstance {
             state.continueFrom(saved);
             messages.begin(child());
             child().onStart(context);
+            if (termination != null) { // otherwise each waiting message would start the next child
+                stop(StopReason.TERMINATED, true);
+                throw new ChildDeclinedException("it has terminated itself in onStart");
+            }
             state.inspect();
             activate();
             needsCapture = durable == null && child instanceof Stateful;
@@ -284,6 +293,13 @@ final class ChildInstance {
         reportIfFatal(newFailure);
         failure = newFailure;
         endRequested = true;
+    }
+
+    /** Lets a durable child continue from its last save, as after the loss of its node, because a call was cut short. */
+    void takeBack() {
+        if (isDurable() && !crashed()) {
+            requestEnd(new SupervisorException("child '" + name + "' was stopped in the middle of a call"));
+        }
     }
 
     boolean isDisposed() {

@@ -229,6 +229,9 @@ public final class ChildProcess implements RunningChild {
         if (instance.isDisposed()) {
             return;
         }
+        if (instance.termination() != null) {
+            instance.takeBack(); // its tombstone would lack the receipt
+        }
         if (instance.endRequested() && !instance.crashed()) {
             ownEnd = StopReason.NORMAL; // it has finished its work after all
         }

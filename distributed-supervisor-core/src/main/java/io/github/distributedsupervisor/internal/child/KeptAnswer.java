@@ -27,6 +27,19 @@ final class KeptAnswer {
 
     /** An exception is kept without its stack trace. */
     static byte[] of(Reply reply, MessageCodec codec) {
+        byte[] whole = ifItFits(reply, codec);
+        return whole[0] == ONLY_DONE && reply instanceof Reply.Failed failed ? ifItFits(asText(failed), codec) : whole;
+    }
+
+    /** A call that the child has declined must never look as if it had succeeded. */
+    private static Reply asText(Reply.Failed failed) {
+        String message = failed.message().substring(0, Math.min(failed.message().length(), LARGEST / 8));
+        Thrown.Layer layer = new Thrown.Layer(failed.type(), Map.of(), "it was too large for the receipt of the call");
+        return new Reply.Failed(
+                failed.type(), message, "", false, failed.refused(), new Thrown(List.of(layer), null, null, null));
+    }
+
+    private static byte[] ifItFits(Reply reply, MessageCodec codec) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             if (reply instanceof Reply.Answer answer) {

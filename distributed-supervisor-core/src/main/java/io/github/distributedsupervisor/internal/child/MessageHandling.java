@@ -208,6 +208,10 @@ final class MessageHandling {
             awaited = Collections.newSetFromMap(new IdentityHashMap<>());
         }
         awaited.add(delivery);
+        Termination ending = instance.termination();
+        if (ending != null) {
+            ending.askedBy(delivery);
+        }
         instance.process().mailbox().retain(delivery);
         awaits = true;
         if (answer.isDone()) {
@@ -238,6 +242,10 @@ final class MessageHandling {
         return awaits;
     }
 
+    boolean awaits(Delivery delivery) {
+        return awaits && awaited.contains(delivery);
+    }
+
     Duration ageOfOpenAnswers() {
         long now = services.time().nanos();
         return Duration.ofNanos(awaited.stream()
@@ -253,6 +261,10 @@ final class MessageHandling {
 
     /** Fails all answers that are not complete, because the child stops. */
     void giveUpAnswers() {
+        Termination ending = instance.termination();
+        if (awaits && (ending != null ? !ending.isAnswered() : once != null && once.anyRuns())) {
+            instance.takeBack();
+        }
         Set<Delivery> lost = awaited;
         awaited = Set.of();
         awaits = false;
@@ -272,7 +284,7 @@ final class MessageHandling {
         } catch (MessageTooLargeException e) {
             reply = Reply.TooLarge.of(e);
         } catch (InvalidMessageException e) {
-            reply = new Reply.Invalid("invalid answer: " + FailureText.messageOf(e));
+            reply = new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
         }
         reply(delivery, reply);
         delivery.ended(null);

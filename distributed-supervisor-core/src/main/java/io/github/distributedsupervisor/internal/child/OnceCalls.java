@@ -98,6 +98,10 @@ final class OnceCalls {
                 : null;
     }
 
+    boolean anyRuns() {
+        return !running.isEmpty();
+    }
+
     private String onThisNode() {
         return "on node '" + services.node().get().name() + "'";
     }
@@ -130,12 +134,18 @@ final class OnceCalls {
         receipts.begin(call.id(), call.arguments(), until.getAsLong());
         List<Delivery> repetitions = new ArrayList<>();
         running.put(call, repetitions);
+        int reminders = instance.reminderChanges;
         return new Delivery(delivery.envelope(), delivery.expiresAtNanos(), given -> {
             running.remove(call);
+            if (given instanceof Reply.Failed && instance.process().wasInterrupted()) {
+                instance.takeBack(); // a stop can cause any exception
+            }
             Reply reply = instance.crashedThroughNoFault()
                     ? new Reply.Lost("the child was stopped during the call")
                     : encoded(given);
             if (isRefusal(reply)
+                    && instance.termination() == null
+                    && reminders == instance.reminderChanges
                     && before != null
                     && Arrays.equals(before, instance.state().current())) {
                 receipts.cancel(call.id());
@@ -156,12 +166,13 @@ final class OnceCalls {
                     ? new Reply.Answer(Payload.ofBytes(answer.payload().bytes(services.codec())))
                     : reply;
         } catch (RuntimeException e) {
-            return new Reply.Invalid("invalid answer: " + FailureText.messageOf(e));
+            return new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
         }
     }
 
     /** Such a call does not use up its key. But an interceptor can also refuse the result, so the state is compared too. */
     private static boolean isRefusal(Reply reply) {
-        return reply instanceof Reply.Invalid || (reply instanceof Reply.Failed failed && failed.refused());
+        return (reply instanceof Reply.Invalid invalid && !invalid.message().startsWith(Reply.Invalid.ANSWER))
+                || (reply instanceof Reply.Failed failed && failed.refused());
     }
 }

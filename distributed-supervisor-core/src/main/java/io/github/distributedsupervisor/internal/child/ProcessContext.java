@@ -134,6 +134,7 @@ final class ProcessContext implements ChildContext {
     private void plan(String reminder, @Nullable Long due) {
         requireOwnThread(due == null ? "cancelReminder" : "remind");
         ChildInstance instance = process.instance();
+        instance.reminderChanges++;
         if (!instance.runs.remindAgain(reminder, due)) {
             instance.confirmed("reminder '" + reminder + "'", instance.owner().remind(process, reminder, due));
         }

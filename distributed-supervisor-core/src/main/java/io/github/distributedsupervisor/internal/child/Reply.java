@@ -39,7 +39,11 @@ public sealed interface Reply {
     }
 
     /** The message or the answer could not be decoded or encoded, or is of a type that is not allowed. */
-    record Invalid(String message) implements Reply {}
+    record Invalid(String message) implements Reply {
+
+        /** Begins the message when the method has run. */
+        static final String ANSWER = "invalid answer: ";
+    }
 
     /** The answer is larger than allowed. */
     record TooLarge(long size, long limit) implements Reply {

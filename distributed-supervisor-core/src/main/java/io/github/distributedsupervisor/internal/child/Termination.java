@@ -25,12 +25,18 @@ final class Termination {
     private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
 
     private final ChildInstance instance;
+
+    /** The call that has asked for it, if its answer comes later. */
+    private @Nullable Delivery asker;
+
     private final List<StateWrites.Waiter> waiters = new ArrayList<>();
     private volatile Stage stage = Stage.REQUESTED;
 
     private enum Stage {
         /** A crash still takes it back, like the other changes of its message. */
         REQUESTED,
+        /** The call or run that has asked for it is complete. */
+        ANSWERED,
         /** It was sent to the record, or is about to be. */
         DECIDED
     }
@@ -58,10 +64,22 @@ final class Termination {
     }
 
     void await(StateWrites.Waiter waiter) {
-        if (waiters.isEmpty() && instance.messages().awaitsAnswer()) {
-            instance.process().after(OTHER_ANSWERS, () -> instance.process().order(instance.messages()::giveUpAnswers));
-        }
         waiters.add(waiter);
+        if (stage == Stage.REQUESTED && (asker == null || !instance.messages().awaits(asker))) {
+            stage = Stage.ANSWERED;
+            if (instance.messages().awaitsAnswer()) {
+                instance.process()
+                        .after(OTHER_ANSWERS, () -> instance.process().order(instance.messages()::giveUpAnswers));
+            }
+        }
+    }
+
+    void askedBy(Delivery delivery) {
+        asker = delivery;
+    }
+
+    boolean isAnswered() {
+        return stage != Stage.REQUESTED;
     }
 
     /** Writes the end into the record, together with the receipts that the tombstone will keep. */

@@ -83,11 +83,11 @@ final class RowSwitch {
                     "the switch to cluster.records=database is tried again, because a node has not saved its records in time: {}",
                     Objects.requireNonNullElse(
                             context.records().storeReport().problem(), "see the logs of the other nodes"));
-            
         }
         // all nodes rest equally long after a failed attempt, or they would never be ready together
- notBeforeMillis = context.time().millis() + (newest.nodes().equals(list.nodes()) ? 2 * LEASES_OF_PAUSE * list.leaseMillis() : 0);
- list = newest;
+        notBeforeMillis = context.time().millis()
+                + (newest.nodes().equals(list.nodes()) ? 2 * LEASES_OF_PAUSE * list.leaseMillis() : 0);
+        list = newest;
         step = Step.IDLE;
         pausedMillis = null;
     }

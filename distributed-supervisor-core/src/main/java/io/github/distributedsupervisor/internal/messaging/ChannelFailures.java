@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class ChannelFailures {
     }
 
     static IllegalStateException closed(String name) {
-        return new IllegalStateException("the supervisor is closed; nothing was sent to child '" + name + "'");
+        return new SupervisorClosedException("the supervisor is closed; nothing was sent to child '" + name + "'");
     }
 
     static SupervisorException late(String name, Pending pending, boolean full, String delay) {

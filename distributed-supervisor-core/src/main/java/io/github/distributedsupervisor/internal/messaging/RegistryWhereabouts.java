@@ -88,9 +88,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return uncertain || (creates && types.startsOnDemand(name))
-                    ? wake(name, creates)
-                    : CompletableFuture.completedFuture(Found.ended(record == null ? null : record.state()));
+            return uncertain || (creates && types.startsOnDemand(name)) ? wake(name, creates) : ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {
             return wake(name, creates);
@@ -163,8 +161,21 @@ public final class RegistryWhereabouts implements Whereabouts {
     /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
     private CompletableFuture<Found> findRemains(String name) {
         return records.read(name)
+                .thenComposeAsync(
+                        record -> record != null && record.live()
+                                ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
+                                : ended(record),
+                        Runnable::run);
+    }
+
+    /** A receipt answers a call only when it is stored, and a tombstone in the map may be ahead of its row. */
+    private CompletableFuture<Found> ended(@Nullable ChildRecord tombstone) {
+        if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
+            return CompletableFuture.completedFuture(Found.NOTHING);
+        }
+        return (records.isStored() ? records.whenStored(tombstone) : CompletableFuture.completedFuture(true))
                 .thenApplyAsync(
-                        record -> record == null || record.live() ? Found.NOTHING : Found.ended(record.state()),
+                        stored -> stored ? Found.ended(tombstone.state()) : Found.delayed("its end is not stored yet"),
                         Runnable::run);
     }
 

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +38,7 @@ public record StoredSpec(
         SpecNotes notes) {
 
     private static final byte[] NOTHING = {};
+    private static final long USUAL_SLEEP_MILLIS = 120_000;
 
     /** Without notes. */
     public StoredSpec(
@@ -131,12 +131,12 @@ public record StoredSpec(
                 SpecNotes.of(spec));
     }
 
-    /** Only a sleeping child expires, so it sleeps by then at the latest. */
+    /** Only a sleeping child expires, and each move begins the idle time of an awake one anew. So it sleeps soon. */
     private static long sleepMillisOf(ChildSpec spec) {
-        return Stream.concat(spec.passivateAfter().stream(), spec.expireAfter().stream())
-                .mapToLong(Duration::toMillis)
-                .min()
-                .orElse(0);
+        long chosen = spec.passivateAfter().map(Duration::toMillis).orElse(0L);
+        return spec.expireAfter()
+                .map(expiry -> Math.min(expiry.toMillis(), chosen > 0 ? chosen : USUAL_SLEEP_MILLIS))
+                .orElse(chosen);
     }
 
     private static List<PlannedRun> runsOf(Map<String, Schedule> schedules) {

@@ -126,6 +126,7 @@ public final class Receipts {
     }
 
     /** The bytes to save: the state itself when there are no receipts. */
+    @SuppressWarnings("ByteBufferBackingArray") // the frame is a whole array
     public byte[] addTo(byte[] state) {
         if (bytes == 0) {
             return state;

@@ -226,7 +226,8 @@ class StreamsTest {
                 .subscribe()
                 .dispose(); // it waits behind the first
         stage.stream(script(child -> Flux.just(child.increment()))).subscribe().dispose();
-        Function<StageChild, CompletableFuture<Object>> asFuture = child -> endless.toFuture(); CompletableFuture<Object> future = stage.cancellableFuture(script(asFuture));
+        Function<StageChild, CompletableFuture<Object>> asFuture = child -> endless.toFuture();
+        CompletableFuture<Object> future = stage.cancellableFuture(script(asFuture));
         soon().until(() -> begun.get() == 1);
         mono.dispose();
         soon().until(() -> begun.get() == 2);

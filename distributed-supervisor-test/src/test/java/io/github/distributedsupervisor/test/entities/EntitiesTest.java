@@ -30,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entities on two nodes in the database mode. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -159,21 +161,50 @@ class EntitiesTest {
         assertThat(cart.checkOut("k")).containsExactly("a");
     }
 
-    @Test
-    void callThatAStopInterruptsIsRepeated() throws InterruptedException {
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(strings = {"blocking", "checked", "future", "end-future", "end-deaf"})
+    void callThatAStopCutsShortIsRepeated(String how) throws InterruptedException {
         DistributedSupervisor supervisor = cluster.supervisor();
         Cart cart = supervisor
                 .startChild(ChildSpec.of("cart")
-                        .name("slow")
+                        .name(how)
                         .shutdown(Shutdown.timeout(Duration.ofMillis(300)))
                         .requiredNode("node-1"))
                 .as(Cart.class);
         CompletableFuture<String> answer = cart.addAnd(
-                "k", "in " + supervisor.whereis("slow").orElseThrow().incarnation());
+                "k", how + " in " + supervisor.whereis(how).orElseThrow().incarnation());
         assertThat(VolatileCart.HANGS.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
-        supervisor.operations().restart("slow");
-        assertThat(answer.join()).startsWith("in ");
-        assertThat(cart.articles()).hasSize(1);
+        supervisor.operations().restart(how);
+        assertThat(answer.join()).startsWith(how);
+        if (how.startsWith("end")) {
+            assertThatThrownBy(cart::articles).isInstanceOf(ChildNotFoundException.class);
+        } else {
+            assertThat(cart.articles()).hasSize(1);
+        }
+    }
+
+    @Test
+    void endInOnStartDeclinesTheStart() {
+        assertThatThrownBy(cart(0, "stillborn")::articles).hasMessageContaining("terminated itself in onStart");
+    }
+
+    @Test
+    @Tag("slow")
+    void tombstoneAnswersOnlyWhenItIsStored() {
+        Cart cart = cluster.supervisor()
+                .startChild(ChildSpec.of("cart").name("unstored").shutdown(Shutdown.timeout(Duration.ofMillis(300))))
+                .as(Cart.class);
+        cart.add("a");
+        cluster.database().makeUnavailable();
+        CompletableFuture<String> answer = cart.addAnd("k", "end");
+        try {
+            await().during(Duration.ofSeconds(4)).until(() -> !answer.isDone());
+        } finally {
+            cluster.database().makeAvailable();
+        }
+        assertThat(answer.join()).isEqualTo("end");
+        cluster.awaitSettled();
     }
 
     @Test

@@ -105,6 +105,36 @@ class ProbedEntityTest {
     }
 
     @Test
+    void endWaitsForTheAnswerOfItsOwnCall() {
+        CompletableFuture<String> other = cart.addAnd("a", "wait");
+        CompletableFuture<String> end = cart.addAnd("b", "end soon");
+        VolatileCart child = probe.child();
+        child.waiting.complete("first");
+        probe.advance(Duration.ofSeconds(3));
+        child.later.complete("paid");
+        probe.advance(Duration.ZERO);
+        assertThat(other).isCompletedWithValue("first");
+        assertThat(end).isCompletedWithValue("paid");
+    }
+
+    @Test
+    void largeRefusalStaysARefusal() {
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(cart.addAnd("k", "decline")::join).hasMessageContaining("ChildReplyException: nono");
+        }
+        assertThat(cart.articles()).hasSize(1);
+    }
+
+    @Test
+    void childThatExpiresSleepsSoon() {
+        ChildProbe<VolatileCart> other = ChildProbe.of(VolatileCart.class)
+                .spec(spec -> spec.expireAfter(Duration.ofDays(30)))
+                .start();
+        other.advance(Duration.ofMinutes(2));
+        assertThat(other.stopReason()).hasValue(StopReason.PASSIVATED);
+    }
+
+    @Test
     void expiryCountsFromTheLastMessage() {
         cart.add("a");
         probe.advance(Duration.ofDays(29));

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.ChildReplyException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,19 +14,24 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 @SupervisedChild(value = "volatile", onDemand = true)
 class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     static final Semaphore HANGS = new Semaphore(0);
 
-    private final CompletableFuture<String> waiting = new CompletableFuture<>();
+    CompletableFuture<String> later;
+    final CompletableFuture<String> waiting = new CompletableFuture<>();
     private List<String> lines = new ArrayList<>();
     private ChildContext context;
 
     @Override
     public void onStart(ChildContext newContext) {
         context = newContext;
+        if (context.id().equals("stillborn")) {
+            context.terminate();
+        }
     }
 
     @Override
@@ -64,24 +70,44 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
         if (action.contains("save")) {
             context.checkpoint();
         }
-        if (action.equals("in " + context.incarnation())) {
-            hang();
-        }
+
         if (action.contains("end")) {
             context.terminate();
+        }
+        if (action.endsWith("in " + context.incarnation())) {
+            return hang(action);
+        }
+        if (action.equals("decline")) {
+            throw new ChildReplyException("no".repeat(3_000));
+        }
+        if (action.contains("soon")) {
+            CompletableFuture<String> soon = new CompletableFuture<>();
+            later = soon;
+            return soon;
         }
         if (action.contains("crash")) {
             throw new IllegalStateException("told to");
         }
-        return action.equals("wait") ? waiting : CompletableFuture.completedFuture(action.repeat(1_000));
+        return action.contains("wait")
+                ? waiting
+                : CompletableFuture.completedFuture(action.repeat(action.equals("large") ? 1_000 : 1));
     }
 
-    private static void hang() {
+    private static CompletableFuture<String> hang(String how) {
         HANGS.release();
+        if (how.contains("future")) {
+            return new CompletableFuture<>();
+        }
+        if (how.contains("deaf")) {
+            return CompletableFuture.completedFuture(new CompletableFuture<String>()
+                    .completeOnTimeout(how, 1_500, TimeUnit.MILLISECONDS)
+                    .join());
+        }
         try {
             new CountDownLatch(1).await();
+            throw new AssertionError();
         } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
+            return CompletableFuture.failedFuture(how.contains("checked") ? e : new IllegalStateException(e));
         }
     }
 

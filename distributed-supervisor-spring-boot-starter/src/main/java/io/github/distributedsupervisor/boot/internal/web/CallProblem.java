@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
+import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -49,7 +50,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         if (failure instanceof ChildInvocationException invocation && !invocation.crashed()) {
             return ofAnswer(invocation);
         }
-        if (!(failure instanceof SupervisorException || failure instanceof InvalidNameException)) {
+        if (!(failure instanceof SupervisorException
+                || failure instanceof InvalidNameException
+                || failure instanceof SupervisorClosedException)) {
             return null;
         }
         CallProblem problem = ofLibrary(failure);
@@ -85,6 +88,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         if (failure instanceof ChildUnavailableException
                 || failure instanceof MailboxFullException
                 || failure instanceof NodeUnavailableException
+                || failure instanceof SupervisorClosedException
                 || failure instanceof StreamEndedException) {
             CallProblem problem =
                     with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
