@@ -243,6 +243,7 @@ public final class ChildProcess implements RunningChild {
         instance.messages().giveUpAnswers();
         open = false;
         timers.close();
+        instance.background().stop(reason); // before the capture, because a cancellation may change the state
         instance.quiesce();
         byte[] state = capture ? instance.state().capture() : null;
         instance.stop(reason, callOnStop);
@@ -464,16 +465,22 @@ public final class ChildProcess implements RunningChild {
         return endIfRequested();
     }
 
+    /** A reentrant child that waits to end may need any of its work for its open answers. */
+    private boolean holdsOtherWork() {
+        return !instance.messages().reentrant() || instance.crashed();
+    }
+
     private boolean answerHasWork() {
-        return instance.background().hasNext(true);
+        return instance.background().hasNext(holdsOtherWork());
     }
 
     /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
     private boolean workForAnswer() {
-        boolean ran = instance.background().runNext(true);
+        boolean ran = instance.background().runNext(holdsOtherWork());
         if (ran && instance.crashed()) {
             instance.messages().giveUpAnswers();
             stopIfAnswered();
+            return endIfRequested();
         }
         return ran;
     }
