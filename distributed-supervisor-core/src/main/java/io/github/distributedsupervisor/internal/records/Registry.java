@@ -29,6 +29,10 @@ public final class Registry {
     private final ManyRecords all;
     private final int backups;
     private final String supervisor;
+
+    /** Hazelcast does not hand it out any more when the member has ended. */
+    private final ConcurrentMap<String, Object> userContext;
+
     private final RegistryMap.Changes changes;
     private long changesTaken;
 
@@ -43,6 +47,7 @@ public final class Registry {
      */
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
         this.hazelcast = place.hazelcast();
+        this.userContext = hazelcast.getUserContext();
         this.supervisor = place.supervisor();
         this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), place.stored());
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
@@ -140,7 +145,7 @@ public final class Registry {
 
     /** Sets whether the entries are only hints in the next merge of a split cluster. */
     public void mergesHints(boolean hints) {
-        hazelcast.getUserContext().compute(RecordMergePolicy.HINTS + supervisor, (key, before) -> hints ? key : null);
+        userContext.compute(RecordMergePolicy.HINTS + supervisor, (key, before) -> hints ? key : null);
     }
 
     /** About how many bytes of this member's heap the records and their backups take. May block. */
