@@ -27,7 +27,8 @@ final class WaitsAndQueues {
             // drain-timeout (twice on a node that decides nothing), 5 s for the store, 2 s for unsent casts;
             // another drain: as long as that
             "NodeRuntime",
-            "Registry", // clearing the map of a standby, on a thread for the store: Hazelcast's call timeout
+            "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
+            // timeout
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
 

@@ -50,8 +50,15 @@ class ArchitectureTest {
             "SupervisorLifecycle", // drains, which have a time limit
             "SuspendingFunctions"); // the work of a job, until the node ends
 
-    private static final Set<String> STORE_TYPES =
-            Set.of("BatchStore", "FencedStore", "ClusterDatabase", "WriteResult", "StoreBusyException");
+    private static final Set<String> STORE_TYPES = Set.of(
+            "BatchStore",
+            "FencedStore",
+            "ClusterDatabase",
+            "WriteResult",
+            "StoreBusyException",
+            "RowTable",
+            "SleepingChildren",
+            "Phase");
 
     /** The database mode has no public interface, because only the starter's own store may decide about nodes. */
     @Test

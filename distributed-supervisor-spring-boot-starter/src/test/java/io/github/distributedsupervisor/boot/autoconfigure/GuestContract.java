@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.operations.NodeRole;
-import io.github.distributedsupervisor.RecordsUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

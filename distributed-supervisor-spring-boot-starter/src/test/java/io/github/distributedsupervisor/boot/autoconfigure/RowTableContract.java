@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.store.RowTable.Take;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class RowTableContract {
 
     private static final String NODE = ClusterDatabaseContract.A;
-    private static final Group LIST = ClusterDatabaseContract.row(7, NODE).withMark();
+    private static final Group LIST = new Group(7, 0, Set.of(NODE), 0, 3_000, Group.FOREVER, true);
     private static final long ANY = RowTable.ANY_TERM;
 
     final String cluster = "it's-" + UUID.randomUUID();

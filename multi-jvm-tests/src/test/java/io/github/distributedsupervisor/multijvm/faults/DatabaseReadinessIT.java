@@ -28,10 +28,10 @@ class DatabaseReadinessIT {
             cluster.node(1).kill();
             await().until(() -> cluster.isReady(2));
             assertThat(cluster.role(2)).containsKey("STANDBY");
-if (RecordsUnderTest.IN_DATABASE) { // long before the tolerance has passed
- cluster.awaitRole(2, role -> role.containsKey("WAITING"));
- assertThat(cluster.isReady(2)).isTrue();
-}
+            if (RecordsUnderTest.IN_DATABASE) { // long before the tolerance has passed
+                cluster.awaitRole(2, role -> role.containsKey("WAITING"));
+                assertThat(cluster.isReady(2)).isTrue();
+            }
         }
     }
 }
