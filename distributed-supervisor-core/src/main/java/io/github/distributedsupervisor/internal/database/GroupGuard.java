@@ -139,7 +139,7 @@ public class GroupGuard extends Authority {
             }
             if (newer.waitMillis() > 0
                     || !newer.nodes().containsAll(row.nodes())
-                    || !row.lists(setup.id())
+                    || !standing().isListed()
                     || newer.marked() != row.marked()) {
                 trust.doubt();
             }
