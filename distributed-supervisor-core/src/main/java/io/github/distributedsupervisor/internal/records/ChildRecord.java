@@ -90,7 +90,9 @@ public record ChildRecord(
     public static boolean same(@Nullable ChildRecord one, @Nullable ChildRecord other) {
         return one == null || other == null
                 ? one == other
-                : one.revision() == other.revision() && one.changeId().equals(other.changeId());
+                : one.revision() == other.revision()
+                        && one.changeId().equals(other.changeId())
+                        && one.phase() == other.phase(); // two merges can calculate the same id
     }
 
     /** The estimated size of the parts that can be large. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Shows that clusters with random faults keep the promises of the library. docs/simulation.md lists the options. */
@@ -90,6 +91,13 @@ class SimulationTest {
     @Test
     void copyOfAStoredRecordDoesNotLookNewer() {
         assertThat(failureOf(Mode.DATABASE, 3648, Set.of())).isNull();
+    }
+
+    /** Nodes that retry the switch out of step; a proposal to leave that is overtaken; two merges with one change id. */
+    @ParameterizedTest
+    @ValueSource(longs = {-215, 100, 6407})
+    void rareSituationsWithRowsComeToRest(long seed) {
+        assertThat(failureOf(Mode.ROWS, seed, Set.of())).isNull();
     }
 
     static Stream<Mitigation> rulesWithSeeds() {
