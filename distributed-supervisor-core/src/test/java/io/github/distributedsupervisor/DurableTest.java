@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -56,6 +57,7 @@ class DurableTest {
             switch ((String) message) {
                 case "crash" -> throw new IllegalStateException("told to");
                 case "refuse" -> throw new ChildReplyException("refused");
+                case "remind" -> context.remind("interest", context.now().plusSeconds(3_600));
                 case "spoil" -> spoiled = true;
                 case "checkpoint" -> context.checkpoint();
                 case "later" -> {
@@ -64,6 +66,12 @@ class DurableTest {
                 default -> {}
             }
             return balance;
+        }
+
+        @Override
+        public void onSchedule(Due due) {
+            store.gate = new CountDownLatch(1);
+            balance += 100;
         }
 
         @Override
@@ -128,6 +136,26 @@ class DurableTest {
                 .matches("1|.*refused.*");
 
         assertThat(balanceAfterAllWereKilled()).isEqualTo(1);
+    }
+
+    @Test
+    void stateOfARunIsSavedBeforeItsEnd() throws Exception {
+        account.call("remind");
+        byte[] before =
+                RecordFormat.fromBytes(store.children.get("account").content()).state();
+        CountDownLatch open = store.gate;
+        cluster.first().operations().runNow("account", "interest");
+        await().until(() -> !open.equals(store.gate) && store.blocked.get() > 0);
+        long revision = revision();
+
+        CountDownLatch firstSave = store.gate;
+        store.gate = new CountDownLatch(1);
+        firstSave.countDown();
+        await().until(() -> revision() > revision);
+
+        assertThat(RecordFormat.fromBytes(store.children.get("account").content())
+                        .state())
+                .isNotEqualTo(before);
     }
 
     @Test

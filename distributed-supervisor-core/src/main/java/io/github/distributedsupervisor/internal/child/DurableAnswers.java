@@ -26,6 +26,8 @@ final class DurableAnswers {
 
     private static final Logger LOG = LoggerFactory.getLogger(DurableAnswers.class);
 
+    private static final long EARLIER_WRITE_MILLIS = 1_000;
+
     private final ChildInstance instance;
     private final Stateful<?> child;
     private final MessageCodec codec;
@@ -101,6 +103,17 @@ final class DurableAnswers {
     /** Saves the state without waiting. */
     void save() {
         save((where, failure) -> {});
+    }
+
+    /** Saves the state ahead of another change of the record. That change does not wait for a store that is down. */
+    void saveBefore(Runnable change) {
+        try {
+            save();
+        } catch (Throwable e) {
+            instance.requestEnd(e);
+            return;
+        }
+        var unused = timer.within(EARLIER_WRITE_MILLIS, writes.begun()).thenRunAsync(change, Runnable::run);
     }
 
     /** For a child that terminates itself, the save of its end takes the place of this one. */

@@ -69,7 +69,12 @@ final class RunHandling {
     /** A run that terminates its child stays planned until that is saved, so that another node would repeat it. */
     private void ended(RunningChild.DueRun done, long firedAt, @Nullable String problem) {
         Termination ending = instance.termination();
-        if (ending == null) {
+        DurableAnswers durable = instance.durableAnswers();
+        if (ending == null && durable != null) {
+            // after a kill between the two, the run is repeated, and its change is not lost
+            Long next = again;
+            durable.saveBefore(() -> done.ended(firedAt, problem, next));
+        } else if (ending == null) {
             done.ended(firedAt, problem, again);
         } else {
             ending.whenRecorded(() -> done.ended(firedAt, problem, null));

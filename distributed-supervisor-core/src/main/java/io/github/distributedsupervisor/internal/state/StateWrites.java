@@ -66,6 +66,17 @@ public final class StateWrites {
         return settled;
     }
 
+    /** Completes when the write of the newest state has begun, so that a later change of the record comes after it. */
+    public synchronized CompletableFuture<@Nullable Void> begun() {
+        CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
+        if (ofNextWrite.isEmpty()) {
+            begun.complete(null);
+        } else {
+            ofThisWrite.add((where, failure) -> begun.complete(null));
+        }
+        return begun;
+    }
+
     /** Tells all who wait that their states may be lost. Those that are not being written yet never are. */
     public void giveUp(Throwable why) {
         CompletableFuture<Checkpoint> writing;

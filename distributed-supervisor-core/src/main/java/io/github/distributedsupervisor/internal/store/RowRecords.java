@@ -85,7 +85,7 @@ public class RowRecords extends RecordsInMap {
                     repair.repairNoted();
                     return false;
                 }),
-                new Chore("load the children that are due", chores, 2, due::loadDue),
+                new Chore("load the children that are due", chores, 1, due::loadDue),
                 new Chore("set the due times of rows", chores, 0, () -> due.fill(Phase.PASSIVE)),
                 new Chore("compare sleeping children with their templates", chores, 2, sleeping::showNext),
                 new Chore("count the sleeping children", chores, COUNT_PAUSES, sleeping::countNext));
