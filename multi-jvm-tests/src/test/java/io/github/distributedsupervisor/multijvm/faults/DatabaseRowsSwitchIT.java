@@ -84,11 +84,12 @@ class DatabaseRowsSwitchIT {
 
     private void keepOtherNodesOut() throws Exception {
         cluster.useRelease(ClassPaths.LAST_RELEASE);
-        tallies.startRecording(0);
-        cluster.assertStay(Kind.STANDBY, DatabaseCluster.LEASE.multipliedBy(3), 0);
+        assertThatThrownBy(() -> cluster.start(0)).hasMessageContaining("with end");
+        assertThat(cluster.logOf(0)).contains("cluster.records: none here, database");
         tallies.awaitProgress(2);
         cluster.processes.stop(2, 3);
         long stopped = System.nanoTime();
+        tallies.startRecording(0); // now only the list keeps it out
 
         cluster.useTheBuild();
         cluster.omitRecordsSetting();
