@@ -215,7 +215,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
         if (CurrentChild.waiting().contains(child)) {
             throw new CallCycleException(
                     "child '" + child + "' cannot end before this call returns, which waits for its"
-                            + " end. A child ends itself for good with context.terminate()");
+                            + " end. A child ends itself for good with context.terminate(), or only stops with context.stop()");
         }
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
         NodeReply reply;
