@@ -29,6 +29,8 @@ import org.springframework.jdbc.core.RowMapper;
  *   <li>The server ends a wait for a lock. No statement is cancelled, because PostgreSQL would then report a commit as
  *       successful that its synchronous replica does not have.
  *   <li>On PostgreSQL, all settings end with the transaction, because a pooler gives the session to the application next.
+ *   <li>PostgreSQL plans without the values. With them, it takes a supervisor that its statistics do not know yet for a single
+ *       row, and reads all its rows to find a few names.
  * </ul>
  */
 public final class Statements {
@@ -52,6 +54,8 @@ public final class Statements {
             + " set_config('statement_timeout', '#s', true),"
             + " set_config('idle_in_transaction_session_timeout', '10s', true),"
             + " set_config('client_min_messages', 'warning', true),"
+            + " CASE WHEN current_setting('server_version_num')::int >= 120000"
+            + " THEN set_config('plan_cache_mode', 'force_generic_plan', true) END,"
             + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
             + " THEN set_config('synchronous_commit', 'on', true) END) IS NULL; ";
 
