@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Phase#UNREADABLE}. A large record is returned as an outline, and only a few of them are whole at a time.
  */
 final class ManyRecords {
+
+    private static final int NAMES_AT_ONCE = 128;
 
     /** Without a value type, because anyone who can reach the cluster can store any value. */
     private final IMap<String, Object> map;
@@ -69,7 +72,7 @@ final class ManyRecords {
     }
 
     List<ChildRecord> named(Set<String> names) {
-        return inPortions(names, this::readNames);
+        return inPortions(names, this::readByPartition);
     }
 
     /** One record with its state and arguments; null when there is none. */
@@ -112,6 +115,16 @@ final class ManyRecords {
             read.forEach(others::remove);
             readEach(others, receiver);
         }
+    }
+
+    /** Each partition of a read goes through all its names, so a large read is divided by partitions. */
+    private void readByPartition(Set<String> names, Consumer<ChildRecord> receiver) {
+        int reads = 1 + names.size() / NAMES_AT_ONCE;
+        names.stream()
+                .collect(Collectors.groupingBy(
+                        name -> partitions.getPartition(name).getPartitionId() % reads, Collectors.toSet()))
+                .values()
+                .forEach(some -> readNames(some, receiver));
     }
 
     private void readNames(Set<String> names, Consumer<ChildRecord> receiver) {
