@@ -137,7 +137,7 @@ final class NodeRuntime {
 
     private boolean seeSleeping(List<ChildRecord> records) {
         if (conversion != null) {
-            conversion.see(Set.of(), records, List.of());
+            conversion.seeSleeping(records);
         }
         return declarations.seeSleeping(records);
     }
