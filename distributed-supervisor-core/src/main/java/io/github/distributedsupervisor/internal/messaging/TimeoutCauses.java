@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -86,7 +89,8 @@ public final class TimeoutCauses {
      */
     RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
         if (failure instanceof ChildCallTimeoutException) {
-            return new ChildCallTimeoutException(failure.getMessage() + ofCallers(child, callers) + ofThreads(child));
+            return new ChildCallTimeoutException(
+                    failure.getMessage() + ofRestarts(child) + ofCallers(child, callers) + ofThreads(child));
         }
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof ChildUnavailableException) {
@@ -99,6 +103,19 @@ public final class TimeoutCauses {
             }
         }
         return failure;
+    }
+
+    /** Messages wait in the mailbox of a child that fails to start, for example because it cannot read its state. */
+    private String ofRestarts(String child) {
+        HostedChild hosted = host.find(child);
+        if (hosted == null) {
+            return ". If it fails to start on another node, the log of that node and the child's failures in the endpoint have the cause";
+        }
+        ChildRecord record = hosted.record();
+        ChildFailure failure = record.history().lastFailure();
+        return record.phase() == Phase.RUNNING || failure == null
+                ? ""
+                : ". The child is not running, and has last failed with " + failure.summary();
     }
 
     private String ofCallers(String child, List<String> callers) {
