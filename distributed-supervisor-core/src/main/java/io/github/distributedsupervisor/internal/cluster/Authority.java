@@ -166,7 +166,7 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
     }
 
     @Override
-    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+    public synchronized boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members) {
         return !earlier.containsAll(clearance.lostSince(sinceMillis, members));
     }
 }

@@ -43,7 +43,7 @@ class NoQuorum extends QuorumGuard {
     }
 
     @Override
-    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
+    public synchronized boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members) {
         return false;
     }
 

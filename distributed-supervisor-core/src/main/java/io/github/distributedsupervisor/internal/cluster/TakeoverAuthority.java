@@ -102,10 +102,10 @@ public interface TakeoverAuthority {
     Set<String> clearance(Set<String> members);
 
     /**
-     * Whether a member has joined after the given time and is already lost. The condition of {@link #clearance} cannot
-     * name such a member.
+     * Whether another node may have taken a child since the given time, unnoticed. That is so if a member has joined since
+     * and is already lost, because the condition of {@link #clearance} cannot name it.
      *
      * @param earlier the members at that time
      */
-    boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members);
+    boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members);
 }

@@ -155,7 +155,7 @@ public final class Assignments {
         // the answers say nothing about a member that came or went later
         BooleanSupplier stillTrue =
                 () -> view.members().equals(context.directory().members())
-                        && !context.takeovers().hasLostNewMember(asked, view.members(), view.members());
+                        && !context.takeovers().mayBeOvertaken(asked, view.members(), view.members());
         takeover.ask(ofLostNodes, view, answer -> {
             if (!answer.agreed()) {
                 checks.names(ofLostNodes.keySet(), answer.againMillis());

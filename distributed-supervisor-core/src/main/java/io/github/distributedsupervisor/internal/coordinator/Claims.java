@@ -187,7 +187,7 @@ public final class Claims {
         long since = context.time().millis();
         Set<String> earlier = directory.members();
         return written -> {
-            boolean overtaken = context.takeovers().hasLostNewMember(since, earlier, directory.members());
+            boolean overtaken = context.takeovers().mayBeOvertaken(since, earlier, directory.members());
             if (overtaken && written.hostedBy(directory.self()) && host.renounce(written)) {
                 records.giveBack(written);
             }

@@ -428,8 +428,8 @@ public class GroupGuard extends Authority {
 
     /** With rows, only a node that has been outside can lose what it has taken. */
     @Override
-    public synchronized boolean hasLostNewMember(long sinceMillis, Set<String> earlier, Set<String> members) {
-        return row.marked() ? outsideMillis >= sinceMillis : super.hasLostNewMember(sinceMillis, earlier, members);
+    public synchronized boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members) {
+        return row.marked() ? outsideMillis >= sinceMillis : super.mayBeOvertaken(sinceMillis, earlier, members);
     }
 
     // ---- operators

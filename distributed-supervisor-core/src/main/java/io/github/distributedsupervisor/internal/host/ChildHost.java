@@ -70,7 +70,7 @@ public class ChildHost implements Host, ProcessOwner {
     public final SpecUpdates updates;
     final DueRuns dueRuns;
     private final ColdStart coldStart = new ColdStart();
-    private final RecordChanges records;
+    final RecordChanges records;
     private boolean refusesNew;
     private final ConfirmedChanges confirmed;
 

@@ -64,7 +64,7 @@ public final class DueRuns {
     }
 
     private boolean announces(HostedChild child) {
-        return host.writer.records.rowsDecide() && announcing.test(child.record());
+        return host.records.rowsDecide() && announcing.test(child.record());
     }
 
     /** Sets the alarm for the next run. Called when a child begins to handle messages and when its runs change. */
@@ -157,7 +157,7 @@ public final class DueRuns {
         HostedChild child = given.child();
         if (!announces(child)) {
             given.process().run(given);
-        } else if (host.writer.records.whyNothingStarts() != null) {
+        } else if (host.records.whyNothingStarts() != null) {
             given.notDone();
         } else {
             host.change(child, BetweenRuns::end, () -> {

@@ -108,17 +108,14 @@ public final class Fencing {
 
     /** A row accepts the last change of a dropped host. The other nodes then get its state, and need not wait. */
     private void release(HostedChild child, byte @Nullable [] state) {
-        if (host.writer.records.rowsDecide()
-                && child.record().spec().restart() != Restart.TEMPORARY
-                && child.supersede()) {
+        if (host.records.rowsDecide() && child.record().spec().restart() != Restart.TEMPORARY && child.supersede()) {
             child.inTurn(() -> {
                 ChildRecord released = Registry.resultOf(
                         child.record(),
                         host.stops.releaseAfterFencing(child, state).apply(child.record()));
                 child.recorded(released, host.catalog());
                 // not through the map, so that this node learns whether the next instance has the state
-                var unused = host.writer
-                        .records
+                var unused = host.records
                         .whenStored(released)
                         .thenAcceptAsync(
                                 stored -> {
@@ -151,7 +148,7 @@ public final class Fencing {
                             // a caller may repeat what a durable child has not confirmed, so its state must not be
                             // merged
                             if (state != null
-                                    && !(host.writer.records.rowsDecide()
+                                    && !(host.records.rowsDecide()
                                             && child.process().isDurable())) {
                                 keeper.accept(child.record(), state);
                             }

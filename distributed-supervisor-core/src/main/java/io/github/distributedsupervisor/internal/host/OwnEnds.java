@@ -79,7 +79,7 @@ record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirme
                 ? record
                 : (receipts == null ? record : record.checkpointed(receipts)).stopping(time.epochMillis());
         return process.isDurable()
-                ? confirmed.commit(process, end, host.writer.records.isStored())
+                ? confirmed.commit(process, end, host.records.isStored())
                 : confirmed.change(process, end);
     }
 }

@@ -19,7 +19,7 @@ final class RecordWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
 
     private final ChildHost host;
-    final RecordChanges records;
+    private final RecordChanges records;
     private final ControlThread threads;
 
     RecordWriter(ChildHost host, RecordChanges records, ControlThread threads) {

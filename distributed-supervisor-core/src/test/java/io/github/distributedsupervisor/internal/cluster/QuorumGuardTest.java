@@ -57,14 +57,14 @@ class QuorumGuardTest {
         long since = clocks.millis();
         guard.cleared(0, earlier);
         guard.isClear(Set.of("a", "b", "new"));
-        assertThat(guard.hasLostNewMember(since, earlier, Set.of("a", "new"))).isFalse();
-        assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
+        assertThat(guard.mayBeOvertaken(since, earlier, Set.of("a", "new"))).isFalse();
+        assertThat(guard.mayBeOvertaken(since, earlier, earlier)).isTrue();
 
         clocks.pass(1_000);
         guard.cleared(0, earlier);
 
-        assertThat(guard.hasLostNewMember(since, earlier, earlier)).isTrue();
-        assertThat(guard.hasLostNewMember(clocks.millis(), earlier, earlier)).isFalse();
+        assertThat(guard.mayBeOvertaken(since, earlier, earlier)).isTrue();
+        assertThat(guard.mayBeOvertaken(clocks.millis(), earlier, earlier)).isFalse();
     }
 
     @Test
