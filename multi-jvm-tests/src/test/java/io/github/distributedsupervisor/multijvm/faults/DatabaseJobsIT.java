@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -38,11 +39,15 @@ class DatabaseJobsIT {
     @Test
     @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
     void fastFailoverLeavesOnlyShortGaps() throws Exception {
-        Counts counts = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
-        TimeLimits.check("longest gap of a job with fastFailover", counts.longestGap(), Duration.ofSeconds(2));
+        JobRuns runs = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
+        Predicate<String> own = job -> job.startsWith(JobNode.ONCE);
+        TimeLimits.check("longest gap between two runs", runs.longestGapBetweenRuns(own), Duration.ofSeconds(2));
+        // nobody can know that a run has ended with its process, so its repetition waits for the lease
+        TimeLimits.check(
+                "longest gap with the runs that a kill cut off", runs.count(own).longestGap(), Duration.ofSeconds(7));
     }
 
-    private Counts runThroughFaults(String name, JobNode.Failover failover) throws Exception {
+    private JobRuns runThroughFaults(String name, JobNode.Failover failover) throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create(name, 2, 20)) {
             cluster.addJobs(failover);
             cluster.start(0, 1);
@@ -86,7 +91,7 @@ class DatabaseJobsIT {
     }
 
     /** With ShedLock only a cron expression gives a run a due time, so only those jobs are compared. */
-    private Counts judgeJobs(FaultCluster processes) throws IOException {
+    private JobRuns judgeJobs(FaultCluster processes) throws IOException {
         List<Fault> faults = Stream.concat(kills.stream(), drops.stream()).toList();
         JobRuns runs = JobRuns.read(processes.directory(), RecordsUnderTest.IN_DATABASE ? kills : faults);
         Counts once = runs.count(job -> job.startsWith(JobNode.ONCE));
@@ -104,7 +109,7 @@ class DatabaseJobsIT {
                         .count(job -> job.startsWith(JobNode.ONCE))
                         .overlaps())
                 .isZero();
-        return once;
+        return runs;
     }
 
     /** Counts both kinds alike: a repeated run is double, and a due time is missed although a late run makes up for it. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,9 @@ final class JobRuns {
 
     /** The cluster knows at the latest this long after the end of a run that it has ended. */
     private static final long LEARNED = Duration.ofSeconds(1).toNanos();
+
+    /** A kill this close to a due time may come after the row has announced the run, and before the run is logged. */
+    private static final long ANNOUNCED = Duration.ofMillis(50).toNanos();
 
     private static final Map<String, Long> PERIODS =
             Map.of("everySecond", 1_000L, "everyThirdSecond", 3_000L, "atRate", 1_000L);
@@ -156,6 +160,26 @@ final class JobRuns {
         }
         Counts counts = new Counts(inOrder.size(), repeated, twice, 0, List.of(), overlaps, Duration.ofNanos(gap));
         return period == null ? counts : counts.plus(missing(job, byDue, period));
+    }
+
+    /** Like {@link Counts#longestGap}, without the waits for runs that a fault has cut off. */
+    Duration longestGapBetweenRuns(Predicate<String> kind) {
+        long second = Duration.ofSeconds(1).toNanos();
+        long longest = 0;
+        for (String job : jobs.keySet().stream().filter(kind).toList()) {
+            boolean everySecond = Long.valueOf(1_000).equals(PERIODS.get(job.substring(job.indexOf('.') + 1)));
+            List<List<Run>> byDue = List.copyOf(jobs.get(job).values());
+            for (int i = 1; everySecond && i < byDue.size(); i++) {
+                Run last = Collections.max(byDue.get(i - 1), Comparator.comparing(Run::begin));
+                Run next = Collections.min(byDue.get(i), Comparator.comparing(Run::begin));
+                if (faults.stream()
+                        .noneMatch(fault -> fault.process().equals(last.process())
+                                && Math.abs(fault.from() - last.begin() - second) < ANNOUNCED)) {
+                    longest = Math.max(longest, next.begin() - last.begin());
+                }
+            }
+        }
+        return Duration.ofNanos(longest);
     }
 
     /** Counts the due times without a run. A run that ended after such a time has made up for it. */
