@@ -29,12 +29,8 @@ public class TakenNames {
      *
      * @param keptMillis after this time without a record, a name is free, because the record would have been written
      *     again
+     * @param keepsAll false when entries are evicted, so that a missing one means nothing
      */
-    public TakenNames(long keptMillis, ToIntFunction<String> partitionOf) {
-        this(keptMillis, partitionOf, () -> true);
-    }
-
-    /** @param keepsAll false when entries are evicted, so that a missing one means nothing */
     public TakenNames(long keptMillis, ToIntFunction<String> partitionOf, BooleanSupplier keepsAll) {
         this.keepsAll = keepsAll;
         this.keptMillis = keptMillis;

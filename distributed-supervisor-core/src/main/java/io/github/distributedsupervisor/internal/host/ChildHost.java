@@ -209,11 +209,6 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     @Override
-    public List<LocalChild> snapshot() {
-        return children.values().stream().map(HostedChild::snapshot).toList();
-    }
-
-    @Override
     public List<LocalChild> snapshot(Set<String> names) {
         return names.stream()
                 .map(children::get)

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -54,11 +53,6 @@ final class ChildIndex {
 
     boolean has(String name) {
         return entries.containsKey(name);
-    }
-
-    /** The names, as a view that follows later changes. */
-    Set<String> names() {
-        return entries.keySet();
     }
 
     ChildCounts counts() {

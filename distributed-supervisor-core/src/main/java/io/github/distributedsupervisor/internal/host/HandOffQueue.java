@@ -27,10 +27,6 @@ public final class HandOffQueue {
 
     private boolean limited;
 
-    HandOffQueue(ControlThread threads) {
-        this(threads, name -> false);
-    }
-
     /** @param urgent tells which children go before the others */
     HandOffQueue(ControlThread threads, Predicate<String> urgent) {
         this.urgent = urgent;

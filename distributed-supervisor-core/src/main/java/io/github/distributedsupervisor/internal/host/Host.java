@@ -34,9 +34,7 @@ public interface Host {
     /** Runs an action for each child, without copying them into a list. */
     void eachChild(Consumer<HostedChild> action);
 
-    List<LocalChild> snapshot();
-
-    /** Like {@link #snapshot()}, but only of the children with these names. */
+    /** Describes the children with these names as they are now. */
     List<LocalChild> snapshot(Set<String> names);
 
     /**

@@ -325,12 +325,11 @@ public record ChildRecord(
         return change(Phase.QUARANTINED, null, null, now).with(incarnation, established, state, newHistory);
     }
 
-    /** Puts the child to sleep until the next message. */
-    public ChildRecord passive(byte @Nullable [] newState, long now) {
-        return passive(newState, 0, now);
-    }
-
-    /** @param idleMillis for how long it has been idle, which counts towards its expiry */
+    /**
+     * Puts the child to sleep until the next message.
+     *
+     * @param idleMillis for how long it has been idle, which counts towards its expiry
+     */
     public ChildRecord passive(byte @Nullable [] newState, long idleMillis, long now) {
         long since = spec.notes().expireMillis() == 0 ? now : now - Math.min(idleMillis, spec.passivateMillis());
         return change(Phase.PASSIVE, null, null, since)

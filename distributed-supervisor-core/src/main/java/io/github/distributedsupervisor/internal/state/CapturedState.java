@@ -86,12 +86,6 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
         return ByteBuffer.wrap(state).getInt();
     }
 
-    /** Captures the current state of a child. */
-    public static byte[] capture(Stateful<?> stateful, MessageCodec codec) {
-        byte[] content = codec.encode(Objects.requireNonNull(stateful.captureState(), "captureState returned null"));
-        return versioned(stateful.stateVersion(), content);
-    }
-
     /**
      * Captures the current state of a child, and makes sure that the child can read it again.
      *

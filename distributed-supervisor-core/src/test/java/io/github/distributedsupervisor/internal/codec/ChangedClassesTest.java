@@ -311,7 +311,8 @@ class ChangedClassesTest {
 
     private static String restored(Versions from, Versions to) {
         Stateful<?> child = to.get("value");
-        CapturedState.restore(child, CapturedState.capture(from.get("value"), from.codec()), true, to.codec());
+        CapturedState.restore(
+                child, CapturedState.captureChecked(from.get("value"), from.codec(), state -> true), true, to.codec());
         return child.captureState().toString();
     }
 

@@ -15,7 +15,7 @@ class TakenNamesTest {
 
     private static final Set<String> NAMES = Set.of("room-1");
 
-    private final TakenNames taken = new TakenNames(6_000, name -> 0);
+    private final TakenNames taken = new TakenNames(6_000, name -> 0, () -> true);
 
     @Test
     void nameStaysTakenForSomeTimeWithoutItsRecord() {

@@ -46,7 +46,7 @@ class AuditTest {
     void findsNothingWhenRecordsAreTrue() {
         differences.put("b", Map.of());
         assertThat(compare(RUNNING)).isEmpty();
-        assertThat(compare(RUNNING.passive(null, 7))).isEmpty();
+        assertThat(compare(RUNNING.passive(null, 0, 7))).isEmpty();
         assertThat(compare(RUNNING.removed(null, 7))).isEmpty();
     }
 
@@ -78,7 +78,7 @@ class AuditTest {
     void findsInstancesWithoutRecord() {
         differences.put("b", Map.of("room", 4L));
         assertThat(compare(RUNNING)).isEqualTo(only(Finding.ORPHAN));
-        assertThat(compare(RUNNING.passive(null, 7))).isEqualTo(only(Finding.ORPHAN));
+        assertThat(compare(RUNNING.passive(null, 0, 7))).isEqualTo(only(Finding.ORPHAN));
         assertThat(compare(RUNNING.removed(null, 7))).isEqualTo(only(Finding.ORPHAN));
 
         differences.put("b", Map.of("stranger", 4L));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class HandOffQueueTest implements ControlThread {
 
-    private final HandOffQueue queue = new HandOffQueue(this);
+    private final HandOffQueue queue = new HandOffQueue(this, name -> false);
     private final List<Consumer<NodeReply>> begun = new ArrayList<>();
     private final List<NodeReply> replies = new ArrayList<>();
     private final List<Runnable> timers = new ArrayList<>();

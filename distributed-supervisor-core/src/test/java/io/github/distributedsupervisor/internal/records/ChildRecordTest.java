@@ -63,7 +63,7 @@ class ChildRecordTest {
             case 4 -> record.released("node-c", null, now);
             case 5 -> record.removed(TestRecords.failure("gone"), now);
             case 6 -> record.quarantined(TestRecords.history(3, "crash"), now);
-            case 7 -> record.passive(null, now);
+            case 7 -> record.passive(null, 0, now);
             case 8 -> record.resumed("node-c", now);
             case 9 -> record.checkpointed(new byte[0]);
             default -> ChildRecord.create(TestRecords.SPEC, record, "node-a", UUID.randomUUID(), now);
@@ -152,13 +152,13 @@ class ChildRecordTest {
     void quarantineAndSleepKeepNameAndState() {
         ChildRecord running = TestRecords.created(1).running(2).checkpointed(new byte[] {7});
         for (ChildRecord resting :
-                List.of(running.quarantined(TestRecords.history(1, "x"), 4), running.passive(null, 4))) {
+                List.of(running.quarantined(TestRecords.history(1, "x"), 4), running.passive(null, 0, 4))) {
             assertThat(resting.live()).isTrue();
             assertThat(resting.host()).isNull();
             assertThat(resting.resumed("node-b", 5).claimedBy("node-b", 6).state())
                     .containsExactly(7);
         }
-        assertThat(running.passive(new byte[] {8}, 4).state()).containsExactly(8);
+        assertThat(running.passive(new byte[] {8}, 0, 4).state()).containsExactly(8);
     }
 
     @Test

@@ -226,7 +226,7 @@ class RecordMergeTest {
         histories.add(taken.running(now + 1));
         histories.add(taken.running(now + 1).restarting(RestartHistory.NONE, false, now + 2));
         histories.add(taken.running(now + 1).released(null, null, now + 2));
-        histories.add(taken.running(now + 1).passive(null, now + 2));
+        histories.add(taken.running(now + 1).passive(null, 0, now + 2));
         histories.add(taken.running(now + 1).quarantined(RestartHistory.NONE, now + 2));
         histories.add(taken.running(now + 1).stopping(now + 2));
         histories.add(taken.running(now + 1).removed(null, now + 2));

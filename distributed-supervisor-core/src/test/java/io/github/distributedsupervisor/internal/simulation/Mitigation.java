@@ -65,6 +65,7 @@ public enum Mitigation {
     ENTRY_COVERS(Mode.ROWS, 1, "a take does not continue from an entry that is behind its row"),
     ENTRY_AHEAD(Mode.ROWS, 125, "a take continues from an entry that is ahead of its row"),
     WAIT_FOR_HOST(Mode.ROWS, 0, "a child with a host is taken only when that cannot run it any more"),
+    TAKE_STAYS_LISTED(Mode.ROWS, null, "a node starts no child if it has been outside the list since it sent the take"),
     SAVE_COVERS(Mode.ROWS, 15, "a host replaces only a row that its record covers"),
     SAVE_NEVER_INSERTS(Mode.ROWS, null, "a host's save does not create a row"),
     ROW_CONFIRMS(Mode.ROWS, null, "only a changed row confirms a save"),

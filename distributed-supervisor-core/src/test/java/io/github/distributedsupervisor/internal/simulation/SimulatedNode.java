@@ -208,7 +208,7 @@ final class SimulatedNode {
                     protected TakenNames takenNames(Settings all, PartitionTable partitions) {
                         return simulation.uses(Mitigation.TAKEN_NAMES)
                                 ? super.takenNames(all, partitions)
-                                : new TakenNames(0, partitions::partitionOf) {
+                                : new TakenNames(0, partitions::partitionOf, () -> true) {
                                     @Override
                                     protected boolean isTaken(String name, long nowMillis) {
                                         return false;
@@ -262,10 +262,19 @@ final class SimulatedNode {
                         simulation.databaseFaults.successors(),
                         tolerance,
                         role -> simulation.trace(this, role.kind()));
-                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own);
+                yield new GroupGuard(setup, rules, simulation.databaseFaults.changes(rules), time, own) {
+                    @Override
+                    public synchronized boolean mayBeOvertaken(long since, Set<String> earlier, Set<String> members) {
+                        return super.mayBeOvertaken(since, earlier, members)
+                                && simulation.uses(Mitigation.TAKE_STAYS_LISTED);
+                    }
+                };
             }
         };
     }
+
+    /** The results of its takes wait for this. */
+    CompletableFuture<Boolean> takesAnswered = CompletableFuture.completedFuture(true);
 
     /** The id in the list of the database. */
     String groupId() {
