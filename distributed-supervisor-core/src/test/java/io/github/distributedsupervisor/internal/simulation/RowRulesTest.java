@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,31 @@ class RowRulesTest {
                     dropped.records().compareAndSet(script.row(), script.row().claimedBy(dropped.id(), 0)));
 
             assertThat(script.row().host()).as("host").isNull();
+        });
+    }
+
+    @Test
+    void lateResultOfATakeStartsNothingOnANodeThatWasDropped() {
+        needs(Mitigation.TAKE_STAYS_LISTED, "incarnation", script -> {
+            SimulatedNode late = script.add();
+            SimulatedNode beside = script.add(); // the larger side keeps its member ids in the merge
+            SimulatedNode winner = script.add();
+            script.startAsleep(late);
+            late.takesAnswered = new CompletableFuture<>();
+            script.wake(late);
+            script.run(500);
+            script.database.cutOff(late);
+            script.database.cutOff(beside);
+            script.isolate(winner);
+            script.run(TOLERANCE);
+            assertThat(script.last().node()).isSameAs(winner);
+
+            script.database.reconnect();
+            script.simulation.network.heal();
+            script.simulation.grid.mergeAfter(0);
+            script.run(TOLERANCE);
+            late.takesAnswered.complete(true);
+            script.run(LEASE);
         });
     }
 

@@ -35,7 +35,7 @@ final class WeakRowRecords extends RowRecords {
     @Override
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         simulation.faults.writes(node, created);
-        return super.create(previous, created, condition);
+        return super.create(previous, created, condition).thenCombine(node.takesAnswered, (outcome, now) -> outcome);
     }
 
     @Override
