@@ -51,7 +51,7 @@ class DurableTest {
 
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // the supervisor waits for it
-        public Object onCall(Object message) {
+        public Object onCall(Object message) throws InterruptedException {
             handled.incrementAndGet();
             balance += message.equals("read") ? 0 : 1;
             switch ((String) message) {
@@ -59,6 +59,7 @@ class DurableTest {
                 case "refuse" -> throw new ChildReplyException("refused");
                 case "remind" -> context.remind("interest", context.now().plusSeconds(3_600));
                 case "spoil" -> spoiled = true;
+                case "work" -> Thread.sleep(2_500);
                 case "checkpoint" -> context.checkpoint();
                 case "later" -> {
                     return CompletableFuture.supplyAsync(() -> balance);
@@ -260,5 +261,24 @@ class DurableTest {
 
         assertThat(revision()).isEqualTo(before + 1);
         store.saveTime = Duration.ZERO;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"add", "work"})
+    void childIsNotIdleWhileItsMethodOrItsSaveTakesLong(String message) {
+        ChildRef sleepy = cluster.first()
+                .startChild(ChildSpec.of("account")
+                        .name("sleepy")
+                        .passivateAfter(Duration.ofSeconds(1))
+                        .shutdown(Shutdown.timeout(Duration.ofMillis(100))));
+        sleepy.call("read");
+        store.gate = new CountDownLatch(1);
+        CompletableFuture<Long> answer = sleepy.callAsync(message);
+
+        await().during(Duration.ofSeconds(4)).until(() -> !answer.isDone());
+        store.gate.countDown();
+
+        assertThat(answer.join()).isOne();
+        await().until(() -> store.children.get("sleepy").phase().equals("PASSIVE"));
     }
 }

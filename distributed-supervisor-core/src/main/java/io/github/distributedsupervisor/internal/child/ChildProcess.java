@@ -276,6 +276,12 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
+    public boolean isSaving() {
+        DurableAnswers answers = instance.durableAnswers();
+        return answers != null && answers.isSaving();
+    }
+
+    @Override
     public boolean isReentrant() {
         return instance.messages().reentrant();
     }

@@ -159,6 +159,11 @@ final class DurableAnswers {
     }
 
     /** Can be called on any thread. */
+    boolean isSaving() {
+        return writes.isUnderWay();
+    }
+
+    /** Can be called on any thread. */
     void giveUp(String why) {
         writes.giveUp(new IllegalStateException(why));
     }

@@ -85,6 +85,11 @@ public interface RunningChild {
         return false;
     }
 
+    /** Whether such a save is under way. Any thread. */
+    default boolean isSaving() {
+        return false;
+    }
+
     /**
      * Merges the last state of another instance into this one, after a network split.
      *

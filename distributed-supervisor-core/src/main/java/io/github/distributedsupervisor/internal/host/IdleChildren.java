@@ -89,7 +89,8 @@ public final class IdleChildren {
         return child.is(HostedChild.Stage.RUNNING)
                 && child.mailbox.size() == 0
                 && !child.process().hasTimers()
-                && !child.process().awaitsAnswer()
+                && !child.process().delaysStop()
+                && !child.process().isSaving()
                 && !host.dueRuns.keepsAwake(child);
     }
 }

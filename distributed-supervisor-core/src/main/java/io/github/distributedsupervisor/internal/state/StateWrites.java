@@ -55,6 +55,10 @@ public final class StateWrites {
         }
     }
 
+    public synchronized boolean isUnderWay() {
+        return underWay != null;
+    }
+
     /** Completes when all states that were given are saved, or when that has failed. */
     public synchronized CompletableFuture<@Nullable Void> settled() {
         CompletableFuture<@Nullable Void> settled = new CompletableFuture<>();
