@@ -27,6 +27,9 @@ final class StoreConnections implements AutoCloseable {
     /** A statement waits so long for a connection that is in use before another one is opened. */
     private static final long GROW_MILLIS = 20;
 
+    /** It also waits before it takes one that was not needed for so long. Otherwise regular checks that overlap would keep several open. */
+    private static final long SPARE_MILLIS = 500;
+
     private static final long IDLE_MILLIS = 5_000;
     private static final long AFTER_FAILED_LOGIN_MILLIS = 250;
 
@@ -139,11 +142,15 @@ final class StoreConnections implements AutoCloseable {
         if (purpose.isForChildren() && connector.lendsForChildren()) {
             return occupy(purpose, null);
         }
-        if (!idle.isEmpty()) {
-            return occupy(purpose, idle.remove(idle.size() - 1));
-        }
         boolean oneComesBack = inUse.stream().anyMatch(this::keepsLinkOf);
-        if (!oneComesBack || millisSince(began) >= GROW_MILLIS) {
+        boolean waits = oneComesBack && millisSince(began) < GROW_MILLIS;
+        if (!idle.isEmpty()) {
+            int last = idle.size() - 1;
+            return waits && millisSince(idle.get(last).idleSinceNanos) > SPARE_MILLIS
+                    ? null
+                    : occupy(purpose, idle.remove(last));
+        }
+        if (!waits) {
             beginLogin();
         }
         if (oneComesBack || failedLogin == null) {
