@@ -26,6 +26,9 @@ public final class CartNode {
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int AWAKE = 1_000;
 
+    /** The calls in flight to different carts. More of them share a statement, so a large table fills sooner. */
+    private static final int IN_FLIGHT = Integer.getInteger("in-flight", CALLERS);
+
     private final Carts carts;
     private double rate;
 
@@ -115,7 +118,7 @@ public final class CartNode {
 
     private static double seconds(int count, LongFunction<CompletionStage<?>> request) throws InterruptedException {
         long begin = System.nanoTime();
-        Rounds.all(count, CALLERS, request);
+        Rounds.all(count, IN_FLIGHT, request);
         return (System.nanoTime() - begin) / 1e9;
     }
 

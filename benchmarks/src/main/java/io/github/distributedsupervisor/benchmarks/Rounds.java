@@ -54,7 +54,7 @@ final class Rounds {
             free.release();
         };
         long count = 0;
-        while (goesOn.test(count)) {
+        while (failed.get() == null && goesOn.test(count)) {
             free.acquire();
             // not the default executor, which starts a new thread for each answer on small machines
             request.apply(count++).whenCompleteAsync(ended, Runnable::run);

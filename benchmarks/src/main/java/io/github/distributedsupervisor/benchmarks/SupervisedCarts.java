@@ -16,6 +16,7 @@ final class SupervisedCarts implements Carts {
             .properties(
                     "spring.main.banner-mode=off",
                     "logging.level.root=off",
+                    "logging.level.io.github.distributedsupervisor=warn",
                     "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
                     "spring.datasource.username=postgres",
                     "distributed-supervisor.defaults=v0.3",
