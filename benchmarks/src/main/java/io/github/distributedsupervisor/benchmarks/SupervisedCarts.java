@@ -15,8 +15,7 @@ final class SupervisedCarts implements Carts {
     final ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
             .properties(
                     "spring.main.banner-mode=off",
-                    "logging.level.root=off",
-                    "logging.level.io.github.distributedsupervisor=warn",
+                    "logging.config=classpath:logback-warnings.xml",
                     "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
                     "spring.datasource.username=postgres",
                     "distributed-supervisor.defaults=v0.3",
