@@ -87,7 +87,7 @@ public final class Coordinator {
         this.directory = context.directory();
         this.claims = claims;
         this.taken = taken;
-        this.wakings = new Wakings(context, this, records, types, claims, assignments);
+        this.wakings = new Wakings(context, this, records, host, types, claims, assignments);
         this.terminations = new Terminations(context, this, records, host, claims);
         this.time = context.time();
     }
@@ -119,30 +119,33 @@ public final class Coordinator {
      * one.
      */
     void start(StoredSpec spec, UUID id, Consumer<NodeReply> replyTo) {
-        read(spec.name(), replyTo, record -> {
-            List<Consumer<@Nullable NodeReply>> waiting = creations.get(spec.name());
-            if (waiting != null) {
-                waiting.add(failure -> {
-                    if (failure == null) {
-                        start(spec, id, replyTo);
-                    } else {
-                        replyTo.accept(failure);
-                    }
-                });
-            } else if (record != null && record.startId().equals(id)) {
-                answerRepeated(record, replyTo);
-            } else if (answers.containsKey(id)) {
-                replyTo.accept(answers.get(id));
-            } else if (record == null || !record.live()) {
-                create(spec, record, id, replyTo);
-            } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
-                replyTo.accept(NodeReply.RETRY);
-            } else {
-                NodeReply taken = NodeReply.taken(record.incarnation());
-                answers.put(id, taken);
-                replyTo.accept(taken);
-            }
-        });
+        read(spec.name(), replyTo, record -> start(spec, record, id, replyTo));
+    }
+
+    /** The same with the result of a {@link #read} that has just ended. */
+    void start(StoredSpec spec, @Nullable ChildRecord record, UUID id, Consumer<NodeReply> replyTo) {
+        List<Consumer<@Nullable NodeReply>> waiting = creations.get(spec.name());
+        if (waiting != null) {
+            waiting.add(failure -> {
+                if (failure == null) {
+                    start(spec, id, replyTo);
+                } else {
+                    replyTo.accept(failure);
+                }
+            });
+        } else if (record != null && record.startId().equals(id)) {
+            answerRepeated(record, replyTo);
+        } else if (answers.containsKey(id)) {
+            replyTo.accept(answers.get(id));
+        } else if (record == null || !record.live()) {
+            create(spec, record, id, replyTo);
+        } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
+            replyTo.accept(NodeReply.RETRY);
+        } else {
+            NodeReply taken = NodeReply.taken(record.incarnation());
+            answers.put(id, taken);
+            replyTo.accept(taken);
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
@@ -19,6 +20,7 @@ record Wakings(
         NodeContext context,
         Coordinator coordinator,
         CoordinatedRecords records,
+        Host host,
         ChildTypes types,
         Claims claims,
         Assignments assignments) {
@@ -56,9 +58,21 @@ record Wakings(
             } else if (known == null) {
                 replyTo.accept(NodeReply.NONE);
             } else {
-                coordinator.start(Objects.requireNonNullElse(types.onDemand(name), known), UUID.randomUUID(), replyTo);
+                startOnDemand(Objects.requireNonNullElse(types.onDemand(name), known), record, replyTo);
             }
         });
+    }
+
+    /** Names the node if it can. On a busy node, the child may be asleep again before its caller has looked it up. */
+    private void startOnDemand(StoredSpec spec, @Nullable ChildRecord tombstone, Consumer<NodeReply> replyTo) {
+        coordinator.start(
+                spec,
+                tombstone,
+                UUID.randomUUID(),
+                reply -> replyTo.accept(
+                        reply.status() == NodeReply.Status.OK && host.find(spec.name()) != null
+                                ? NodeReply.runsOn(context.directory().self())
+                                : reply));
     }
 
     /** Wakes a child because a schedule or reminder is due soon. Does nothing if the child is no longer asleep. */
