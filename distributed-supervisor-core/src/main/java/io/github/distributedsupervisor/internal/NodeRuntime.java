@@ -137,7 +137,7 @@ final class NodeRuntime {
 
     private boolean seeSleeping(List<ChildRecord> records) {
         if (conversion != null) {
-            conversion.seeSleeping(records);
+            conversion.see(Set.of(), records, List.of());
         }
         return declarations.seeSleeping(records);
     }

@@ -33,7 +33,6 @@ final class RecordConversion {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordConversion.class);
     private static final int AT_ONCE = 8;
-    private static final int MOST_SLEEPING = 20_000;
 
     private final NodeContext context;
     private final ChildHost host;
@@ -74,11 +73,6 @@ final class RecordConversion {
         if (codec.writesNewest() && !left.isEmpty()) {
             thread.execute(this::begin);
         }
-    }
-
-    /** The table may have more names than fit into the heap. Those that are left out are shown again in its next scan. */
-    void seeSleeping(List<ChildRecord> records) {
-        see(Set.of(), left.size() < MOST_SLEEPING ? records : List.of(), List.of());
     }
 
     private static boolean isEarlier(ChildRecord record) {
