@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +104,19 @@ public class JdbcChildStore implements BatchStore {
             Owner owner,
             Collection<String> names,
             RowMapper<Map.Entry<String, T>> mapper) {
-        String sql = select + Owner.WHERE + " AND child_name IN ("
-                + String.join(", ", Collections.nCopies(names.size(), "?")) + ")";
-        return names.isEmpty() ? Map.of() : toMap(runner.query(sql, mapper, owner.key(), List.copyOf(names)));
+        if (names.isEmpty()) {
+            return Map.of();
+        }
+        if (runner.dialect() == Dialect.POSTGRESQL && names.size() > 1) {
+            // with IN, it reads all rows of a supervisor that its statistics do not know yet; OFFSET keeps one lookup
+            // for each name
+            String sql = "SELECT c.* FROM unnest(?) AS n (wanted), LATERAL (" + select + Owner.WHERE
+                    + " AND child_name = wanted OFFSET 0) c";
+            return toMap(runner.query(
+                    sql, mapper, new Statements.ArrayOf("text", names.toArray(String[]::new)), owner.key()));
+        }
+        String sql = select + Owner.WHERE + " AND child_name IN (?" + ", ?".repeat(names.size() - 1) + ")";
+        return toMap(runner.query(sql, mapper, owner.key(), List.copyOf(names)));
     }
 
     private static <T> Map<String, T> toMap(List<Map.Entry<String, T>> rows) {

@@ -22,8 +22,15 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation", "due_at");
     private static final String ASSIGNED = each("# = ?");
     private static final String ASSIGNED_FROM_BATCH = each("# = new_#");
-    private static final String BATCH = "unnest(?, " + each("?") + ", ?, ?, ?) WITH ORDINALITY AS n (new_name, "
-            + each("new_#") + ", old_incarnation, old_revision, old_term, place)";
+
+    /**
+     * Each row brings its whole key. With the owner as a constant, PostgreSQL may read all its rows for the join, if the statistics do
+     * not know it yet. The order keeps two batches from locking rows crosswise.
+     */
+    private static final String BATCH = "(SELECT * FROM unnest(?, ?, ?, " + each("?")
+            + ", ?, ?, ?) WITH ORDINALITY AS n (new_cluster, new_supervisor, new_name, " + each("new_#")
+            + ", old_incarnation, old_revision, old_term, place) ORDER BY new_name) b";
+
     private static final String COVERS = " AND incarnation <= new_incarnation AND revision <= new_revision";
 
     /** Stands for the version of a row that must not exist. */
@@ -42,13 +49,7 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
             List<Take> all = rows.stream()
                     .map(row -> new Take(row, null, RowTable.ANY_TERM))
                     .toList();
-            return places(
-                    rows.size(),
-                    updateFrom(BATCH) + COVERS + " RETURNING place",
-                    RowSaves.now(),
-                    arraysOf(all),
-                    owner.key(),
-                    namesOf(all));
+            return places(rows.size(), updateFrom(BATCH) + COVERS + " RETURNING place", RowSaves.now(), arraysOf(all));
         }
         if (rows.size() > 1 && statements.dialect() == Dialect.MYSQL && savesAllOnMysql(rows)) {
             return Collections.nCopies(rows.size(), true);
@@ -128,22 +129,12 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
                 + " i AS (" + insert("new_name, " + each("new_#") + " FROM a WHERE old_revision < 0 ORDER BY new_name")
                 + " RETURNING child_name)"
                 + " SELECT place FROM u UNION ALL SELECT place FROM a WHERE new_name IN (SELECT child_name FROM i)";
-        return places(
-                takes.size(),
-                sql,
-                arraysOf(takes),
-                fence.values(),
-                RowSaves.now(),
-                owner.key(),
-                namesOf(takes),
-                owner.key(),
-                RowSaves.now());
+        return places(takes.size(), sql, arraysOf(takes), fence.values(), RowSaves.now(), owner.key(), RowSaves.now());
     }
 
-    /** The names come twice, because without statistics the planner would read all rows of the supervisor for the join. */
     private String updateFrom(String source) {
         return "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED_FROM_BATCH + " FROM " + source
-                + Owner.WHERE + " AND child_name = ANY (?) AND child_name || '' = new_name";
+                + " WHERE cluster_name = new_cluster AND supervisor_name = new_supervisor AND child_name = new_name";
     }
 
     private String insert(String selection) {
@@ -157,16 +148,15 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         return IntStream.rangeClosed(1, count).mapToObj(written::contains).toList();
     }
 
-    private static ArrayOf namesOf(List<Take> takes) {
-        return new ArrayOf(
-                "text", takes.stream().map(take -> take.row().child().name()).toArray(String[]::new));
-    }
-
-    private static List<Object> arraysOf(List<Take> takes) {
+    private List<Object> arraysOf(List<Take> takes) {
         List<Version> read = takes.stream()
                 .map(take -> Objects.requireNonNullElse(take.read(), NO_ROW))
                 .toList();
         return List.of(
+                owner.key().stream()
+                        .map(part -> new ArrayOf(
+                                "text", Collections.nCopies(takes.size(), part).toArray(String[]::new)))
+                        .toList(),
                 RowSaves.arraysOf(takes.stream().map(take -> take.row().child()).toList()),
                 numbers(takes, take -> take.row().dueAt()),
                 numbers(read, Version::incarnation),

@@ -29,8 +29,6 @@ import org.springframework.jdbc.core.RowMapper;
  *   <li>The server ends a wait for a lock. No statement is cancelled, because PostgreSQL would then report a commit as
  *       successful that its synchronous replica does not have.
  *   <li>On PostgreSQL, all settings end with the transaction, because a pooler gives the session to the application next.
- *   <li>PostgreSQL plans without the values. With them, it takes a supervisor that its statistics do not know yet for a single
- *       row, and reads all its rows to find a few names.
  * </ul>
  */
 public final class Statements {
@@ -54,8 +52,6 @@ public final class Statements {
             + " set_config('statement_timeout', '#s', true),"
             + " set_config('idle_in_transaction_session_timeout', '10s', true),"
             + " set_config('client_min_messages', 'warning', true),"
-            + " CASE WHEN current_setting('server_version_num')::int >= 120000"
-            + " THEN set_config('plan_cache_mode', 'force_generic_plan', true) END,"
             + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
             + " THEN set_config('synchronous_commit', 'on', true) END) IS NULL; ";
 
@@ -109,6 +105,11 @@ public final class Statements {
         private Runner(Purpose purpose, int seconds) {
             this.purpose = purpose;
             this.seconds = seconds;
+        }
+
+        @Nullable
+        Dialect dialect() {
+            return dialect;
         }
 
         <T> List<T> query(String sql, RowMapper<T> mapper, Object... values) {
