@@ -27,7 +27,7 @@ final class StoreConnections implements AutoCloseable {
     /** A statement waits so long for a connection that is in use before another one is opened. */
     private static final long GROW_MILLIS = 20;
 
-    /** It also waits before it takes one that was not needed for so long. Otherwise regular checks that overlap would keep several open. */
+    /** While nothing is written, it also waits before it takes one that has been idle for so long. Otherwise the regular checks would keep several open. */
     private static final long SPARE_MILLIS = 500;
 
     private static final long IDLE_MILLIS = 5_000;
@@ -146,9 +146,8 @@ final class StoreConnections implements AutoCloseable {
         boolean waits = oneComesBack && millisSince(began) < GROW_MILLIS;
         if (!idle.isEmpty()) {
             int last = idle.size() - 1;
-            return waits && millisSince(idle.get(last).idleSinceNanos) > SPARE_MILLIS
-                    ? null
-                    : occupy(purpose, idle.remove(last));
+            boolean spare = millisSince(idle.get(last).idleSinceNanos) > SPARE_MILLIS;
+            return waits && spare && !anyWrites() ? null : occupy(purpose, idle.remove(last));
         }
         if (!waits) {
             beginLogin();
@@ -163,6 +162,10 @@ final class StoreConnections implements AutoCloseable {
             throw failedLogin.cause();
         }
         return null;
+    }
+
+    private boolean anyWrites() {
+        return waiting.contains(Purpose.WRITE) || inUse.stream().anyMatch(place -> place.purpose == Purpose.WRITE);
     }
 
     private boolean keepsLinkOf(Place place) {
