@@ -90,7 +90,7 @@ public final class TimeoutCauses {
     RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
         if (failure instanceof ChildCallTimeoutException) {
             return new ChildCallTimeoutException(
-                    failure.getMessage() + ofRestarts(child) + ofCallers(child, callers) + ofThreads(child));
+                    failure.getMessage() + ofCallers(child, callers) + ofRestarts(child) + ofThreads(child));
         }
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof ChildUnavailableException) {
@@ -113,7 +113,7 @@ public final class TimeoutCauses {
         }
         ChildRecord record = hosted.record();
         ChildFailure failure = record.history().lastFailure();
-        return record.phase() == Phase.RUNNING || failure == null
+        return record.phase() != Phase.RESTARTING || failure == null
                 ? ""
                 : ". The child is not running, and has last failed with " + failure.summary();
     }
