@@ -9,11 +9,14 @@ import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ public final class Registry {
     private final PartitionService partitions;
     private final HazelcastInstance hazelcast;
     private final GridRecords grid;
+    private final MapAccess access;
     private final ManyRecords all;
     private final int backups;
     private final String supervisor;
@@ -56,7 +60,8 @@ public final class Registry {
 
         this.all = new ManyRecords(map, partitions);
 
-        this.grid = new GridRecords(map, place.access(), executor, timer, stopped);
+        this.access = place.access();
+        this.grid = new GridRecords(map, access, executor, timer, stopped);
         this.changes = RegistryMap.changes(hazelcast);
     }
 
@@ -132,9 +137,28 @@ public final class Registry {
      * because a node that still runs the child compares it. Tries once, and completes on a thread of Hazelcast.
      */
     public CompletableFuture<Outcome> put(String name, @Nullable ChildRecord expected, @Nullable ChildRecord copy) {
+        return put(expected, copy, change -> map.submitToKey(name, change));
+    }
+
+    /**
+     * Like {@link #put}, but fails when a backup is silent. It suits a steady flow of changes, because on two processors Hazelcast
+     * starts a thread for each answer of the other method.
+     */
+    public CompletableFuture<Outcome> putHint(String name, @Nullable ChildRecord expected, @Nullable ChildRecord copy) {
+        return put(
+                expected,
+                copy,
+                change -> access.change(map, name, change, copy == null ? 0 : copy.bytes())
+                        .thenApplyAsync(answer -> (Outcome) Objects.requireNonNull(answer.get()), Runnable::run));
+    }
+
+    private static CompletableFuture<Outcome> put(
+            @Nullable ChildRecord expected,
+            @Nullable ChildRecord copy,
+            Function<CompareAndSet, CompletionStage<Outcome>> send) {
         CompareAndSet change = new CompareAndSet(
                 expected, copy == null || copy.unreadable() ? copy : copy.withRevision(copy.revision() - 1));
-        return map.<Outcome>submitToKey(name, change)
+        return send.apply(change)
                 .toCompletableFuture()
                 .thenApplyAsync(answer -> copy == null ? answer : change.complete(answer), Runnable::run);
     }

@@ -39,12 +39,13 @@ final class Hints {
 
     /** Like {@link #publish}, but fails when the map does not answer. */
     CompletableFuture<Outcome> publishOnce(@Nullable ChildRecord likely, ChildRecord record) {
-        return replace(likely, record, expected -> timer.limit(map.put(record.name(), expected, record), PUT_MILLIS));
+        return replace(
+                likely, record, expected -> timer.limit(map.putHint(record.name(), expected, record), PUT_MILLIS));
     }
 
     /** Removes an entry unless it has changed. */
     CompletableFuture<Outcome> drop(ChildRecord entry) {
-        return timer.limit(map.put(entry.name(), entry, null), PUT_MILLIS);
+        return timer.limit(map.putHint(entry.name(), entry, null), PUT_MILLIS);
     }
 
     private CompletableFuture<Outcome> replace(@Nullable ChildRecord entry, ChildRecord record, Put put) {
