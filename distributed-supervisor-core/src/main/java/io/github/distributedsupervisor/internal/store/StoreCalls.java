@@ -79,6 +79,8 @@ final class StoreCalls {
             execute(task);
             timer.unlessDone(result, limitMillis, () -> result.completeExceptionally(new TimeoutException()));
         } catch (RejectedExecutionException | OutOfMemoryError e) { // the error means that no thread can be created
+            // otherwise this thread could alternate for ever between a check that succeeds and a save that fails
+            next.remove();
             underWay.decrementAndGet();
             result.completeExceptionally(
                     new IllegalStateException("all threads for the store are waiting for earlier calls", e));

@@ -21,12 +21,19 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows how records share the calls of a store. The test runs each call itself. */
 class StoreWritesTest {
+
+    /** A lock ends after so many attempts, so that a loop fails its test instead of hanging. */
+    private static final int SPINNING = 100;
 
     private final Queue<Runnable> calls = new ArrayDeque<>();
     /** What is due within a second. Longer waits never end. */
@@ -40,6 +47,8 @@ class StoreWritesTest {
 
     private final Map<String, WriteResult> results = new HashMap<>();
     private boolean locked;
+    private int attempts;
+    private Executor threads = calls::add;
 
     private final Set<String> stored = new HashSet<>();
     private final List<Integer> shared = new ArrayList<>();
@@ -47,7 +56,9 @@ class StoreWritesTest {
 
     StoreWritesTest() {
         client = new StoreWrites(
-                new StoreSync.Setup(new Picky(), calls::add, timer, Time.SYSTEM, problem -> {}), name -> null, "node");
+                new StoreSync.Setup(new Picky(), task -> threads.execute(task), timer, Time.SYSTEM, problem -> {}),
+                name -> null,
+                "node");
     }
 
     /** Refuses the name "bad". */
@@ -63,7 +74,7 @@ class StoreWritesTest {
                 shared.add(children.size());
             }
             List<String> names = children.stream().map(StoredChild::name).toList();
-            if (locked) {
+            if (locked && ++attempts < SPINNING) {
                 throw new StoreBusyException("locked", null);
             }
             if (names.contains("bad")) {
@@ -210,5 +221,28 @@ class StoreWritesTest {
         retry();
 
         assertThat(start).isCompletedWithValue(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failingSavesDoNotSpinWhenNoThreadIsLeft(boolean closed) {
+        locked = true;
+        saveMany("first-", 1, 100_000);
+        threads = task -> {
+            if (closed) {
+                throw new RejectedExecutionException("closed");
+            }
+            throw new OutOfMemoryError("unable to create native thread");
+        };
+        saveMany("child-", 19, 100_000);
+
+        runCalls();
+
+        assertThat(attempts).isLessThan(SPINNING);
+        assertThat(client.report().unsaved()).isEqualTo(20);
+        locked = false;
+        threads = calls::add;
+        retry();
+        assertThat(stored).hasSize(20);
     }
 }
