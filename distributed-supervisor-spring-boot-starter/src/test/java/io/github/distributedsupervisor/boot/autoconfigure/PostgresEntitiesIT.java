@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Many entities on PostgreSQL, in an application whose clock the test sets forward. */
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
+@EnabledIfSystemProperty(named = "postgresql.programs", matches = "true")
 class PostgresEntitiesIT {
 
     private static final int CARTS = Integer.getInteger("carts", 100_000);
