@@ -25,7 +25,7 @@ final class IgnoredProperties implements BindHandler {
             Set.of("cluster", "console", "enabled", "endpoint", "name", "store", "supervisors", "web");
 
     /** The database mode reads them also with the application's own Hazelcast configuration. */
-    private static final Set<String> OF_DATABASE_MODE = Set.of("name", "outagetolerance", "lockdirectory");
+    private static final Set<String> OF_DATABASE_MODE = Set.of("name", "records", "outagetolerance", "lockdirectory");
 
     private final boolean ownMember;
     private final boolean database;

@@ -253,7 +253,9 @@ abstract class DatabaseModeContract {
         first.close();
 
         awaitWork(second);
-        assertThat(output).doesNotContain("cluster.type' has no effect", "cluster.name' has no effect");
+        assertThat(output.getAll())
+                .contains("cluster.port' has no effect")
+                .doesNotContainPattern("cluster.(type|name|records|outage-tolerance|lock-directory)' has no effect");
     }
 
     static class OwnHazelcast {
