@@ -8,10 +8,15 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import java.io.File;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.adapter.JdkFlowAdapter;
@@ -31,8 +36,7 @@ class EarlierHostTest {
             port = free.getLocalPort();
         }
         HazelcastInstance member = EarlierHost.member(port, port);
-        Process earlier = Jvm.of(
-                        RELEASE + "/*" + File.pathSeparator + "target/test-classes", EarlierHost.class, "" + port)
+        Process earlier = Jvm.of(classPathOfRelease(), EarlierHost.class, "" + port)
                 .redirectOutput(new File("target/earlier-host.log"))
                 .start();
         try (DistributedSupervisor supervisor = EarlierHost.supervisor(member, "later")) {
@@ -51,6 +55,18 @@ class EarlierHostTest {
         } finally {
             earlier.destroyForcibly();
             member.getLifecycleService().terminate();
+        }
+    }
+
+    /** With the Hazelcast of this build, because members of different minor versions cannot join. */
+    private static String classPathOfRelease() throws IOException, URISyntaxException {
+        URL location =
+                HazelcastInstance.class.getProtectionDomain().getCodeSource().getLocation();
+        Path hazelcast = Path.of(location.toURI());
+        try (Stream<Path> jars = Files.list(RELEASE)) {
+            return jars.map(jar -> jar.getFileName().toString().startsWith("hazelcast-") ? hazelcast : jar)
+                    .map(Path::toString)
+                    .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + "target/test-classes"));
         }
     }
 }
