@@ -149,7 +149,7 @@ final class StoreWrites {
                             Runnable::run);
         }
         timer.unlessDone(waiter.result(), ATTEMPT_MILLIS, () -> {
-            String refusal = unsaved.oldestRefusal();
+            String refusal = unsaved.latestRefusal();
             answer(
                     List.of(waiter),
                     WriteResult.UNKNOWN,
@@ -368,7 +368,7 @@ final class StoreWrites {
         return losses.addTo(new NodeReport.Store(
                 unsaved.size(),
                 behind ? Instant.now().minusMillis(now - since) : null,
-                outage == null ? unsaved.oldestRefusal() : LogText.explain(outage.cause())));
+                outage == null ? unsaved.latestRefusal() : LogText.explain(outage.cause())));
     }
 
     static StoredChild describe(ChildRecord record) {

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -46,6 +47,9 @@ final class UnsavedRecords {
 
     private final Set<Attempt> attempts = new LinkedHashSet<>();
 
+    /** Numbers the refusals of all records. */
+    private long problems;
+
     /** The newest record of a name that is not saved yet, and the callers that wait for it. */
     private final class Unsaved {
         final String name;
@@ -61,6 +65,7 @@ final class UnsavedRecords {
         @Nullable
         String problem;
 
+        long problemNumber;
         boolean waitsForRetry;
         /** Whether a call with it has failed, so that it must not take others with it. */
         boolean alone;
@@ -316,6 +321,7 @@ final class UnsavedRecords {
         Refusal refusal = new Refusal(entry.refusals++, passes ? List.of() : takeImpatient(taken.waiters));
         entry.waiters.addAll(taken.waiters);
         entry.problem = problem;
+        entry.problemNumber = ++problems;
         entry.alone = true;
         if (!taken.isNewest()) {
             ready.add(entry);
@@ -359,12 +365,12 @@ final class UnsavedRecords {
         return unsaved.isEmpty() ? otherwise : unsaved.values().iterator().next().sinceMillis;
     }
 
-    synchronized @Nullable String oldestRefusal() {
-        for (Unsaved entry : unsaved.values()) {
-            if (entry.problem != null) {
-                return entry.problem;
-            }
-        }
-        return null;
+    /** An older one can be outdated for minutes, while its record waits for its next turn. */
+    synchronized @Nullable String latestRefusal() {
+        return unsaved.values().stream()
+                .filter(entry -> entry.problem != null)
+                .max(Comparator.comparingLong(entry -> entry.problemNumber))
+                .map(entry -> entry.problem)
+                .orElse(null);
     }
 }

@@ -245,4 +245,21 @@ class StoreWritesTest {
         retry();
         assertThat(stored).hasSize(20);
     }
+
+    @Test
+    void reportNamesTheLatestFailureOfTheRecordsThatWait() {
+        CompletableFuture<Boolean> bad = save("bad", 0);
+        runCalls();
+        assertThat(bad).isCompletedExceptionally();
+        locked = true;
+        CompletableFuture<Boolean> later = save("later", 0);
+        runCalls();
+        assertThat(client.report().problem()).contains("'later'", "locked");
+
+        locked = false;
+        retry();
+
+        assertThat(later).isCompletedWithValue(true);
+        assertThat(client.report().problem()).contains("'bad'", "refused");
+    }
 }

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.internal.group.GroupStore;
@@ -19,10 +19,12 @@ abstract class ClusterServerContract extends ClusterDatabaseContract {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
 
-    private static void failsWithinALease(Runnable statement) {
+    private static Throwable failsWithinALease(Runnable statement) {
         long begun = System.nanoTime();
-        assertThatThrownBy(statement::run).isInstanceOfAny(DataAccessException.class, StoreBusyException.class);
+        Throwable failure = catchThrowable(statement::run);
+        assertThat(failure).isInstanceOfAny(DataAccessException.class, StoreBusyException.class);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(LEASE);
+        return failure;
     }
 
     @Test
@@ -37,7 +39,8 @@ abstract class ClusterServerContract extends ClusterDatabaseContract {
                 assertThat(group.read()).isEqualTo(row(1, A));
 
                 relay.silence();
-                failsWithinALease(() -> group.beat(row(1, A)));
+                assertThat(failsWithinALease(() -> group.beat(row(1, A))))
+                        .hasMessageContainingAll("has not answered", "network", "synchronous replica");
                 assertThat(group.beat(row(1, A))).isTrue();
 
                 relay.silence();

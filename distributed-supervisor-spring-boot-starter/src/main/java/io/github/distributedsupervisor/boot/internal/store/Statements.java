@@ -300,11 +300,15 @@ public final class Statements {
         return StoreConnections.millisSince(last) >= everyMillis && lastNanos.compareAndSet(last, System.nanoTime());
     }
 
-    private static RuntimeException translate(SQLException e) {
+    private RuntimeException translate(SQLException e) {
         return switch (SqlFailure.of(e)) {
             case DUPLICATE_KEY -> new DuplicateKeyException(e.getMessage(), e);
             case BUSY ->
-                new StoreBusyException("another session may hold a lock on the table or the row: " + e.getMessage(), e);
+                new StoreBusyException(
+                        "another session may hold a lock on the table or the row: " + e.getMessage()
+                                + connections.hintAtUnanswered(),
+                        e);
+            case SILENT -> new DataAccessResourceFailureException(e.getMessage() + connections.hintAtUnanswered(), e);
             case SERVER_FULL ->
                 new DataAccessResourceFailureException(e.getMessage() + ". " + FirstConnection.WHEN_FULL, e);
             default -> new DataAccessResourceFailureException(e.getMessage(), e);

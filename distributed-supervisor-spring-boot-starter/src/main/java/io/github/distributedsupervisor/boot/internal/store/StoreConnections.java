@@ -192,10 +192,16 @@ final class StoreConnections implements AutoCloseable {
             return "no connection to the database: the login has no answer yet";
         }
         return "all connections that distributed-supervisor.store.max-connections=" + limit + " allows are in use"
-                + (abandoned.isEmpty()
-                        ? ""
-                        : ", " + abandoned.size()
-                                + " of them by statements that the database has not answered. Check whether its commits wait for a synchronous replica or a disk");
+                + hintAtUnanswered();
+    }
+
+    /** The end of a message about a statement that has waited in vain. Unanswered ones keep their places and their locks. */
+    synchronized String hintAtUnanswered() {
+        return abandoned.isEmpty()
+                ? ""
+                : " (the database has not answered " + abandoned.size()
+                        + " of this node's statements; check the network,"
+                        + " and whether they wait for a lock, a synchronous replica or a disk)";
     }
 
     // ---- logins
