@@ -81,7 +81,7 @@ public final class RecommendedHazelcastSettings {
     private RecommendedHazelcastSettings() {}
 
     /**
-     * Sets each property that has no value yet.
+     * Sets each property that has no value yet. Also adds a listener against a fault of Hazelcast 5.7.0, in which a member that is slow to join splits off from its cluster.
      *
      * @param config a configuration, before its instance is created
      * @return the same configuration
@@ -92,6 +92,7 @@ public final class RecommendedHazelcastSettings {
                 config.setProperty(name, value);
             }
         });
+        SlowJoinGuard.addTo(config);
         return config;
     }
 
