@@ -8,8 +8,6 @@ import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.LogListener;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -32,11 +30,8 @@ final class SlowJoinGuard implements LifecycleListener, HazelcastInstanceAware, 
 
     /** Registers the listener in a configuration. Idempotent. */
     static void addTo(Config config) {
-        // the application may have set a list that cannot be changed
-        List<ListenerConfig> listeners = new ArrayList<>(config.getListenerConfigs());
-        if (listeners.stream().noneMatch(each -> each.getImplementation() instanceof SlowJoinGuard)) {
-            listeners.add(new ListenerConfig(new SlowJoinGuard()));
-            config.setListenerConfigs(listeners);
+        if (config.getListenerConfigs().stream().noneMatch(each -> each.getImplementation() instanceof SlowJoinGuard)) {
+            config.addListenerConfig(new ListenerConfig(new SlowJoinGuard()));
         }
     }
 

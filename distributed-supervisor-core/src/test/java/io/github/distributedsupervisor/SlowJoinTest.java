@@ -52,6 +52,18 @@ class SlowJoinTest {
         assertThat(config.getListenerConfigs()).hasSize(2).startsWith(own);
     }
 
+    @Test
+    void configurationOfRunningMemberIsAccepted() {
+        Config config = TestCluster.config("without-guard").setListenerConfigs(List.of());
+        HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
+        try {
+            assertThat(RecommendedHazelcastSettings.applyTo(member.getConfig()).getListenerConfigs())
+                    .hasSize(1);
+        } finally {
+            member.getLifecycleService().terminate();
+        }
+    }
+
     /** Holds up the last step of the join until the thread that starts the member prepares another attempt. */
     private static final class SlowJoin implements LifecycleListener, HazelcastInstanceAware {
 
