@@ -168,7 +168,7 @@ public class NodeParts {
         coordinator.onMissingRecord(checks::all);
         directory.onChange(checks::all);
         directory.onGone(host::forgetSender);
-        directory.hangsWhen(threads::controlHangs);
+        directory.hangsWhen(() -> threads.controlHangs() || merge.isSlow());
         directory.countsChildrenBy(host::count);
         host.fencing.onReplacedLeft(name -> checks.names(List.of(name), 0));
         host.confirmsChangesBy(keeper::confirmation);

@@ -27,12 +27,15 @@ public final class SplitMerge implements LifecycleListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(SplitMerge.class);
     private static final long STOP_MILLIS = 5_000;
+    /** A shorter merge is worth waiting for, because this node may bring newer records and unsaved states. */
+    private static final long SLOW_MILLIS = 10_000;
 
     private final NodeContext context;
     private final ChildHost host;
     private final UnsavedStates unsaved;
     private final LeaseKeeper keeper;
     private @Nullable UUID registration;
+    private volatile @Nullable Long beganMillis;
 
     SplitMerge(NodeContext context, ChildHost host, UnsavedStates unsaved, LeaseKeeper keeper) {
         this.context = context;
@@ -75,6 +78,13 @@ public final class SplitMerge implements LifecycleListener {
     /** Takes the lease away from this node, so that its children handle no messages until {@link #goOn}. */
     public void suspend() {
         keeper.suspend();
+        beganMillis = context.time().millis();
+    }
+
+    /** Whether a merge takes so long that other nodes must coordinate the partitions of this one. Any thread. */
+    boolean isSlow() {
+        Long began = beganMillis;
+        return began != null && context.time().millis() - began > SLOW_MILLIS;
     }
 
     /** Stops all children of this node and keeps their states in memory. Completes when all have stopped. */
@@ -105,6 +115,7 @@ public final class SplitMerge implements LifecycleListener {
     /** Announces this node again and asks for a lease. Called after a merge, even if it failed. */
     public void goOn() {
         context.guard().moved();
+        beganMillis = null;
         context.directory().announceAnew();
         keeper.resume();
     }

@@ -106,7 +106,7 @@ public class NodeDirectory {
         known.countsChildrenBy(count);
     }
 
-    /** Sets the function that tells whether the control thread of this node hangs. */
+    /** Sets the function that tells whether this node is {@link NodeState#HANGING}. */
     public void hangsWhen(BooleanSupplier hangs) {
         known.hangsWhen(hangs);
     }

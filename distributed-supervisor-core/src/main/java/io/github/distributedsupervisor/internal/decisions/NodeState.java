@@ -13,8 +13,8 @@ public enum NodeState {
      */
     EVICTING,
     /**
-     * The control thread of the node hangs, or it cannot use the database. Its children keep
-     * running, but no child can move to or from the node, and it does not coordinate.
+     * The control thread of the node hangs, it cannot use the database, or its merge is slow. This state stops
+     * no child, but no child can move to or from the node, and it does not coordinate.
      */
     HANGING,
     /** An operator has drained the node. It has no children and accepts none, but counts for the quorum of the others. */
