@@ -78,6 +78,7 @@ public final class SplitMerge implements LifecycleListener {
     /** Takes the lease away from this node, so that its children handle no messages until {@link #goOn}. */
     public void suspend() {
         keeper.suspend();
+        context.guard().mergeBegins();
         beganMillis = context.time().millis();
     }
 

@@ -1,21 +1,28 @@
 package io.github.distributedsupervisor.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.spi.merge.MergingValue;
 import com.hazelcast.spi.merge.PassThroughMergePolicy;
+import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.test.SplitMergeTest.Diary;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -28,13 +35,16 @@ import org.junit.jupiter.api.Timeout;
 @SupervisorClusterTest(nodes = 5, childTypes = Diary.class, configurer = SlowMergeTest.WithSlowMap.class)
 class SlowMergeTest {
 
-    private static final String MAP = "of-the-application";
+    /** Hazelcast merges the maps in the order of a hash table, in which this name comes first. */
+    private static final String MAP = "p";
+
     private static final int MERGING = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final CompletableFuture<Void> MERGE_BEGUN = new CompletableFuture<>();
-    private static final CompletableFuture<Void> MERGE_MAY_END = new CompletableFuture<>();
+    private static final AtomicReference<Delay> DELAY = new AtomicReference<>();
 
     private SupervisorCluster cluster;
+
+    private record Delay(String member, CompletableFuture<Void> begun, CompletableFuture<Void> end) {}
 
     static final class WithSlowMap implements ClusterConfigurer {
         @Override
@@ -54,9 +64,10 @@ class SlowMergeTest {
     public static final class SlowPolicy extends PassThroughMergePolicy<Object, MergingValue<Object>> {
         @Override
         public void writeData(ObjectDataOutput out) {
-            if (Thread.currentThread().getName().contains(".cached.")) {
-                MERGE_BEGUN.complete(null);
-                MERGE_MAY_END.join();
+            Delay delay = DELAY.get();
+            if (Thread.currentThread().getName().contains(delay.member() + ".cached.")) {
+                delay.begun().complete(null);
+                delay.end().join();
             }
         }
     }
@@ -71,11 +82,11 @@ class SlowMergeTest {
         Map<String, Integer> hosts = names.stream()
                 .collect(Collectors.toMap(
                         name -> name, name -> cluster.awaitRunning(name).node()));
-        names.forEach(name -> cluster.node(MERGING).hazelcast().getMap(MAP).set(name, name));
+        Delay delay = delayMergeOf(MERGING);
 
         try {
             cluster.heal();
-            await().atMost(PATIENCE).until(MERGE_BEGUN::isDone);
+            await().atMost(PATIENCE).until(delay.begun()::isDone);
             await().atMost(PATIENCE)
                     .until(() -> names.stream().anyMatch(this::isOwnedByMergingNode)
                             && partitions().isClusterSafe());
@@ -90,7 +101,7 @@ class SlowMergeTest {
             await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> names.forEach(this::assertAnswers));
             names("late-").forEach(this::start);
         } finally {
-            MERGE_MAY_END.complete(null);
+            delay.end().complete(null);
         }
 
         await().atMost(PATIENCE).until(() -> names.stream().anyMatch(this::runsOnMergedNode));
@@ -99,19 +110,85 @@ class SlowMergeTest {
         names("late-").forEach(this::assertAnswers);
     }
 
+    @Test
+    void newestCheckpointsSurviveWhenTheirSideMergesUnevenly() {
+        // of two equal sides, the one with the higher addresses joins the other
+        List<Integer> nodes = IntStream.range(0, 5)
+                .boxed()
+                .sorted(Comparator.comparing(this::addressOf))
+                .toList();
+        int slow = nodes.get(2);
+        int fast = nodes.get(3);
+        List<String> names = names("diary-");
+        names.forEach(this::start);
+        cluster.awaitSettled();
+        cluster.partition(nodes.get(0), nodes.get(1));
+        cluster.awaitSettled();
+        names.forEach(name -> write(fast, name, "in the split"));
+        Delay delay = delayMergeOf(slow);
+        awaitBackups(fast, 3);
+        cluster.kill(nodes.get(4));
+        awaitBackups(fast, 2);
+
+        try {
+            cluster.heal();
+            await().atMost(PATIENCE).until(delay.begun()::isDone);
+
+            assertThatThrownBy(() -> cluster.supervisor(fast).call("unknown", "entries", Duration.ofSeconds(15)))
+                    .isInstanceOf(ChildUnavailableException.class)
+                    .hasMessageContaining("the cluster is merging after a split");
+        } finally {
+            delay.end().complete(null);
+        }
+
+        cluster.awaitSettled();
+        assertThat(names)
+                .allSatisfy(name -> assertThat(call(fast, name, "entries")).isEqualTo(List.of(name, "in the split")));
+    }
+
+    private Delay delayMergeOf(int node) {
+        HazelcastInstance member = cluster.node(node).hazelcast();
+        DELAY.set(new Delay(member.getName(), new CompletableFuture<>(), new CompletableFuture<>()));
+        names("key-").forEach(key -> member.getMap(MAP).set(key, key));
+        return DELAY.get();
+    }
+
+    private void awaitBackups(int node, int members) {
+        HazelcastInstance member = cluster.node(node).hazelcast();
+        await().atMost(PATIENCE)
+                .until(() -> member.getCluster().getMembers().size() == members
+                        && member.getPartitionService().isClusterSafe());
+    }
+
+    private String addressOf(int node) {
+        return cluster.node(node)
+                .hazelcast()
+                .getCluster()
+                .getLocalMember()
+                .getAddress()
+                .toString();
+    }
+
     private static List<String> names(String prefix) {
         return IntStream.range(0, 60).mapToObj(i -> prefix + i).toList();
     }
 
     private void start(String name) {
         cluster.supervisor(0).startChild(ChildSpec.of(Diary.class).name(name));
-        cluster.supervisor(0).call(name, name, Duration.ofSeconds(10));
-        cluster.supervisor(0).call(name, "checkpoint", Duration.ofSeconds(10));
+        write(0, name, name);
+    }
+
+    private void write(int node, String name, String entry) {
+        call(node, name, entry);
+        call(node, name, "checkpoint");
+    }
+
+    private Object call(int node, String name, String message) {
+        return cluster.supervisor(node).call(name, message, Duration.ofSeconds(10));
     }
 
     private void assertAnswers(String name) {
-        Object entries = cluster.supervisor(0).call(name, "entries", Duration.ofSeconds(10));
-        assertThat(entries).isEqualTo(List.of(name));
+        assertThat(call(0, name, "entries")).isEqualTo(List.of(name));
     }
 
     private PartitionService partitions() {
@@ -129,7 +206,8 @@ class SlowMergeTest {
     private boolean runsOnMergedNode(String name) {
         return cluster.supervisor(MERGING)
                 .whereis(name)
-                .filter(child -> child.node().local())
+                .map(ChildInfo::node)
+                .filter(SupervisorNode::local)
                 .isPresent();
     }
 }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -132,6 +133,12 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
 
     /** Called when a node has shut down gracefully, so that it runs no children. */
     public void left(String node, long stamp) {}
+
+    /** Updates the other nodes that take part, by their addresses. */
+    void seesPeers(Map<String, MergingSide.Peer> peers) {}
+
+    /** Called when this node is about to join another cluster. {@link #moved} follows. */
+    public void mergeBegins() {}
 
     /** Called when this node has joined another cluster. Forgets the members that it saw. */
     public synchronized void moved() {

@@ -53,6 +53,9 @@ class NoQuorum extends QuorumGuard {
     }
 
     @Override
+    public synchronized void mergeBegins() {}
+
+    @Override
     synchronized boolean mayBeLeftBehind() {
         return false;
     }

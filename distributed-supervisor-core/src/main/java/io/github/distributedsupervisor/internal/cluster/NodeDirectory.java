@@ -388,6 +388,7 @@ public class NodeDirectory {
      */
     public Map<String, Address> electorate() {
         Map<String, Address> electorate = new HashMap<>();
+        Map<String, MergingSide.Peer> peers = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> silent = new HashSet<>();
         Set<String> members = new HashSet<>();
@@ -398,6 +399,7 @@ public class NodeDirectory {
             if (announcement != null && announcement.state() != NodeState.ABSENT) {
                 present.add(id);
                 if (!member.localMember()) {
+                    peers.put(NodeIdentity.addressOf(member), new MergingSide.Peer(id, announcement.version()));
                     electorate.put(id, member.getAddress());
                 }
             } else if (announcement == null && !known.isNoneAt(id)) {
@@ -406,6 +408,7 @@ public class NodeDirectory {
             }
         }
         guard.sees(present, silent, members);
+        guard.seesPeers(peers);
         guard.remember(electorate.keySet(), members);
         return electorate;
     }

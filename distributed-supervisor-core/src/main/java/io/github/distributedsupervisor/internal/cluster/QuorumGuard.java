@@ -22,6 +22,7 @@ public class QuorumGuard extends Authority {
     private final Quorum quorum;
     private final Census census;
     private final ConfirmedLeases leases;
+    private final MergingSide side = new MergingSide();
 
     QuorumGuard(Quorum quorum, ClusterTime time, Lease lease) {
         super(time, lease);
@@ -50,15 +51,26 @@ public class QuorumGuard extends Authority {
     /**
      * Confirms and remembers the lease of a node that takes part.
      *
-     * @return false when this node has agreed lately that the children of that node are taken over, or a quorum
-     *     {@linkplain #mayBeLeftBehind may have continued} without this node
+     * @return false when this node has agreed lately that the children of that node are taken over, or
+     *     {@linkplain #mayConfirm may confirm no lease}
      */
     synchronized boolean confirm(String node) {
-        boolean confirmed = !mayBeLeftBehind() && leases.confirm(node);
+        boolean confirmed = mayConfirm() && leases.confirm(node);
         if (confirmed) {
             clearance.sees(node);
         }
         return confirmed;
+    }
+
+    /** False while a quorum with this node could start children from outdated records. */
+    synchronized boolean mayConfirm() {
+        return !mayBeLeftBehind() && !side.isUnderWay();
+    }
+
+    /** Nodes that wait for this one must not count it as returned before the records of its side have arrived. */
+    @Override
+    public synchronized boolean wasConfirmed() {
+        return super.wasConfirmed() && !side.isUnderWay();
     }
 
     @Override
@@ -112,6 +124,9 @@ public class QuorumGuard extends Authority {
 
     @Override
     public synchronized @Nullable String shortage() {
+        if (side.isUnderWay()) {
+            return "the cluster is merging after a split, and waits for the records of " + side.describeAwaited();
+        }
         int there = present().size();
         if (!isQuorum(there)) {
             return "min-nodes requires " + needed() + " nodes that reach each other, and there "
@@ -130,6 +145,11 @@ public class QuorumGuard extends Authority {
         census.sees(nodes, silent, members);
     }
 
+    @Override
+    synchronized void seesPeers(Map<String, MergingSide.Peer> peers) {
+        side.sees(peers, time.millis());
+    }
+
     /** The nodes that take part and that this node sees, including itself. */
     Set<String> present() {
         return census.present();
@@ -143,6 +163,7 @@ public class QuorumGuard extends Authority {
      */
     synchronized void confirmedBy(Set<String> nodes, Lease.Moment asked) {
         census.confirmedBy(nodes, asked);
+        side.confirmed();
     }
 
     /** Called when another node says that a quorum has confirmed it before. */
@@ -176,12 +197,18 @@ public class QuorumGuard extends Authority {
         census.learn(others, takesPart);
     }
 
+    @Override
+    public synchronized void mergeBegins() {
+        side.mergeBegins(time.millis());
+    }
+
     /** Forgets neither the leases that this node has confirmed nor the number of nodes. */
     @Override
     public synchronized void moved() {
         super.moved();
         leases.moved();
         census.moved();
+        side.mergeEnds(time.millis());
     }
 
     @Override

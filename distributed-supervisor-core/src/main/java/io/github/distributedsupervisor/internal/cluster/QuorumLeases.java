@@ -41,7 +41,7 @@ final class QuorumLeases extends LeasePolicy {
         Set<String> peers = directory.electorate().keySet();
         Round round =
                 new Round(asked, guard.needed(), guard.present(), ConcurrentHashMap.newKeySet(), new AtomicBoolean());
-        if (directory.state() != NodeState.ABSENT && !guard.mayBeLeftBehind()) {
+        if (directory.state() != NodeState.ABSENT && guard.mayConfirm()) {
             count(directory.self(), round);
         }
         lastConfirmedBy = round.confirmedBy();

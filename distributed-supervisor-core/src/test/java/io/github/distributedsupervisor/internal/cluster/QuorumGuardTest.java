@@ -393,6 +393,21 @@ class QuorumGuardTest {
     }
 
     @Test
+    void mergingNodeNeitherConfirmsNorCountsAsReturned() {
+        see("a", "b", "c");
+        guard.lease().renew(guard.lease().now());
+        guard.mergeBegins();
+
+        assertThat(guard.confirm("b")).isFalse();
+        assertThat(guard.wasConfirmed()).isFalse();
+
+        guard.moved();
+
+        assertThat(guard.confirm("b")).isTrue();
+        assertThat(guard.wasConfirmed()).isTrue();
+    }
+
+    @Test
     void returningNodeDoesNotRaiseQuorum() {
         see("a", "b", "c", "d");
         guard.confirmedBy(guard.present(), guard.lease().now());
