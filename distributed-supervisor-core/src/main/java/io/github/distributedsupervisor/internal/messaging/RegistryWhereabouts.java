@@ -73,9 +73,14 @@ public final class RegistryWhereabouts implements Whereabouts {
                         record -> record == null && (wasCutOff || cutOff.getAsBoolean())
                                 // this node has lost contact with the others, so the record may exist there; the
                                 // channel searches again later
-                                ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
+                                ? CompletableFuture.completedFuture(whileCutOff())
                                 : interpret(name, record, creates),
                         Runnable::run);
+    }
+
+    private Found whileCutOff() {
+        String shortage = directory.shortage();
+        return shortage == null ? Found.ON_ITS_WAY : Found.delayed(shortage);
     }
 
     private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record, boolean creates) {
