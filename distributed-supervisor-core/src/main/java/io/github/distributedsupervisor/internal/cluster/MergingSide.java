@@ -13,8 +13,8 @@ final class MergingSide {
 
     /** A node that has left so shortly before the merge of this one may only have been faster. */
     static final long AHEAD_MILLIS = 2_000;
-    /** A node that does not arrive within this time has died, or is cut off again. */
-    static final long ARRIVAL_MILLIS = 20_000;
+    /** A node that has not arrived so long after the merge of this one has died, or is cut off again. */
+    static final long ARRIVAL_MILLIS = 10_000;
 
     /** The other nodes by address, with those that have just left. */
     private final Map<String, Sighting> recent = new HashMap<>();
