@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
@@ -30,6 +31,7 @@ class StateKeptTest {
                 1,
                 builder -> builder.store(store)
                         .childType(Keeper.class)
+                        .childType(SlowToStop.class)
                         .childType(Pooled.class)
                         .childType(Untyped.class)
                         .listener(new SupervisorListener() {
@@ -118,6 +120,29 @@ class StateKeptTest {
             assertThat(cluster.first().<String>call("keeper", "show", Duration.ofMinutes(1)))
                     .isEqualTo("1 [item 1] true");
         }
+        assertThat(notCaptured).isEmpty();
+    }
+
+    static final class SlowToStop extends Keeper {
+        static final CompletableFuture<Void> CALLED = new CompletableFuture<>();
+        static final CompletableFuture<Void> MAY_STOP = new CompletableFuture<>();
+
+        @Override
+        public void onCast(Object message) {
+            CALLED.complete(null);
+            MAY_STOP.join();
+        }
+    }
+
+    @Test
+    void drainTimeoutIsNotBlamedWhenHazelcastStopsFirst() {
+        try (TestCluster cluster = start()) {
+            cluster.first().startChild(SlowToStop.class).cast("wait");
+            await().until(SlowToStop.CALLED::isDone);
+        } finally {
+            SlowToStop.MAY_STOP.complete(null);
+        }
+
         assertThat(notCaptured).isEmpty();
     }
 

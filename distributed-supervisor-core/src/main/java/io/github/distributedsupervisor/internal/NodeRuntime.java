@@ -459,7 +459,9 @@ final class NodeRuntime {
             return false;
         }
         leave(settings.drainTimeout(), false, "close");
-        host.stops.reportBusyChildren();
+        if (context.leases().memberRuns()) { // otherwise the children had no time to stop, which was logged
+            host.stops.reportBusyChildren();
+        }
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(
                 () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
