@@ -110,7 +110,9 @@ class SplitMergeTest {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(MERGES).containsExactly("[before, alone] after [before]"));
         assertThat((List<?>) call(0, "entries")).asString().isEqualTo("[before, together]");
-        assertThat((Long) call(2, "incarnation")).isGreaterThan(alone);
+        // the running instance learns its new number from the merged record, independently of mergeState
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat((Long) call(2, "incarnation")).isGreaterThan(alone));
         assertThat(cluster.supervisor(2).whereis(diary).orElseThrow().id().incarnation())
                 .isEqualTo(call(1, "incarnation"));
     }
