@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ final class ManyRecords {
     private final IMap<String, Object> map;
 
     private final PartitionService partitions;
+
+    /** The bytes of the largest record that was read so far. */
+    private final AtomicInteger largest = new AtomicInteger();
 
     ManyRecords(IMap<String, RecordValue> map, PartitionService partitions) {
         this.partitions = partitions;
@@ -65,14 +69,15 @@ final class ManyRecords {
         }
         List<ChildRecord> records = new ArrayList<>();
         if (!here.isEmpty()) { // Hazelcast copies a value of this member only when the iterator reaches it
-            readPartitions(here, record -> records.add(record.outline()));
+            readPartitions(here, record -> records.add(outline(record)));
         }
-        records.addAll(inPortions(elsewhere.values(), this::readPartitions));
+        // With a few large records most partitions are empty, so the first portions say little about the next one.
+        records.addAll(inPortions(elsewhere.values(), Portions.fitting(largest.get()), this::readPartitions));
         return records;
     }
 
     List<ChildRecord> named(Set<String> names) {
-        return inPortions(names, this::readByPartition);
+        return inPortions(names, Integer.MAX_VALUE, this::readByPartition);
     }
 
     /** One record with its state and arguments; null when there is none. */
@@ -83,17 +88,22 @@ final class ManyRecords {
         return found.isEmpty() ? null : found.get(0);
     }
 
-    private static <K> List<ChildRecord> inPortions(
-            Collection<K> keys, BiConsumer<Set<K>, Consumer<ChildRecord>> reader) {
+    private <K> List<ChildRecord> inPortions(
+            Collection<K> keys, int most, BiConsumer<Set<K>, Consumer<ChildRecord>> reader) {
         List<ChildRecord> records = new ArrayList<>();
-        Portions<K> portions = new Portions<>(keys, Integer.MAX_VALUE);
+        Portions<K> portions = new Portions<>(keys, most);
         while (portions.hasNext()) {
             reader.accept(new HashSet<>(portions.next()), record -> {
                 portions.count(record.bytes());
-                records.add(record.outline());
+                records.add(outline(record));
             });
         }
         return records;
+    }
+
+    private ChildRecord outline(ChildRecord record) {
+        largest.accumulateAndGet(record.bytes(), Math::max);
+        return record.outline();
     }
 
     private void readPartitions(Set<Object> partitionKeys, Consumer<ChildRecord> receiver) {

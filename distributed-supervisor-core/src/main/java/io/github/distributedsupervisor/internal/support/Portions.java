@@ -28,6 +28,11 @@ public final class Portions<K> {
         Collections.shuffle(this.keys, new Random(0));
     }
 
+    /** How many records of this size fit into a portion; at least one. */
+    public static int fitting(int recordBytes) {
+        return (int) Math.max(1, BYTES / Math.max(1, recordBytes));
+    }
+
     public boolean hasNext() {
         return taken < keys.size();
     }
