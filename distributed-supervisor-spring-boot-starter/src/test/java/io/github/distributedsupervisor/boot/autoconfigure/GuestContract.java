@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -236,7 +237,11 @@ abstract class GuestContract {
     void copyOfTheDatabaseNeverJoinsTheOriginal(CapturedOutput output) {
         TestDatabase copy = create("staging");
         Replica staging = start(copy);
+        // Terms count seconds, and a node writes its own list back unless the restored one has a later term.
+        await().during(Duration.ofSeconds(2))
+                .until(() -> Instant.now().getEpochSecond() > staging.role().term());
         Replica production = start(create("shop"));
+        assertThat(production.role().term()).isGreaterThan(staging.role().term());
         production.startCounters(1);
         HazelcastInstance member = production.context.getBean(HazelcastInstance.class);
 
