@@ -67,7 +67,9 @@ class ProductionExampleIT {
 
     @AfterEach
     void killAll() {
-        processes.forEach(each -> each.destroyForcibly().onExit().join());
+        processes.stream()
+                .filter(Process::isAlive)
+                .forEach(each -> each.destroyForcibly().onExit().join());
     }
 
     @Test

@@ -118,6 +118,8 @@ final class ChatProcess {
     }
 
     void kill() {
-        process.destroyForcibly().onExit().join();
+        if (process.isAlive()) { // onExit() would wait for another process that has got its pid
+            process.destroyForcibly().onExit().join();
+        }
     }
 }

@@ -80,7 +80,9 @@ final class ChatNode implements AutoCloseable {
     }
 
     void kill() {
-        process.destroyForcibly().onExit().join();
+        if (process.isAlive()) { // onExit() would wait for another process that has got its pid
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     @Override

@@ -163,7 +163,9 @@ public final class NodeProcess {
 
     /** Sends SIGKILL, which also ends a paused process. */
     public void kill() {
-        process.destroyForcibly().onExit().join();
+        if (process.isAlive()) { // onExit() would wait for another process that has got its pid
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     /** Sends SIGTERM. Uses the handle, because {@link Process#destroy} would also close the streams. */
