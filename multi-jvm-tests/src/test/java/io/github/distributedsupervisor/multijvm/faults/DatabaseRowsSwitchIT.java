@@ -34,6 +34,9 @@ class DatabaseRowsSwitchIT {
         try (DatabaseCluster created = DatabaseCluster.create("rows-switch", 4, 0)) {
             cluster = created;
             tallies = new Tallies(cluster);
+            // After a join, 0.2.0 saves its recent sleepers again, and other saves queue behind them. It also lets a
+            // child fall asleep while an answer waits for its save. That answer is lost unless the stop waits too.
+            cluster.addOption("-D" + Tally.STOP_SECONDS + "=30");
             fillTheRelease();
             updateWithAKill();
             keepOtherNodesOut();

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
@@ -34,6 +35,9 @@ final class Tally implements Child, Stateful<byte[]> {
     /** The group whose calls are recorded. */
     static final String BUSY = "busy";
 
+    /** The system property with the seconds that a stop may take. */
+    static final String STOP_SECONDS = "witness.tallies.stop-seconds";
+
     private static final Instant DISTANT = Instant.parse("2100-01-01T00:00:00Z");
     private static final int FILLING_BYTES = 3_000;
 
@@ -50,8 +54,11 @@ final class Tally implements Child, Stateful<byte[]> {
     }
 
     static DistributedSupervisorCustomizer onDemand(TallyLog log) {
+        Duration stop = Duration.ofSeconds(Long.getLong(STOP_SECONDS, Shutdown.DEFAULT_TIMEOUT.toSeconds()));
         return builder -> builder.childType("tally", arguments -> new Tally(log))
-                .onDemand(ChildSpec.of("tally").passivateAfter(Duration.ofSeconds(1)));
+                .onDemand(ChildSpec.of("tally")
+                        .passivateAfter(Duration.ofSeconds(1))
+                        .shutdown(Shutdown.timeout(stop)));
     }
 
     static String nameOf(String group, int number) {
