@@ -7,7 +7,7 @@ import java.util.List;
  * behaves until the application chooses the newer defaults. A setting that is given explicitly always wins.
  *
  * <pre>{@code
- * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_3).build();
+ * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_4).build();
  * }</pre>
  */
 public enum Defaults {
@@ -15,10 +15,13 @@ public enum Defaults {
     V0_2("v0.2"),
 
     /**
-     * Recommended. A running method may use the time of a drain, changed declarations are applied, a cast in a mailbox
+     * A running method may use the time of a drain, changed declarations are applied, a cast in a mailbox
      * does not expire, a value that would arrive changed is refused, and the starter answers failed calls with problem details.
      */
-    V0_3("v0.3");
+    V0_3("v0.3"),
+
+    /** Recommended. It includes {@link #V0_3}. */
+    V0_4("v0.4");
 
     private final String text;
 
@@ -42,6 +45,16 @@ public enum Defaults {
         }
         throw new IllegalArgumentException(
                 "defaults must be one of " + List.of(values()) + ", but is '" + ChildName.excerpt(text) + "'");
+    }
+
+    /**
+     * Tells whether these defaults have the behaviour that a version has introduced.
+     *
+     * @param version the version that introduced the behaviour
+     * @return true for this version and all earlier ones
+     */
+    public boolean includes(Defaults version) {
+        return compareTo(version) >= 0;
     }
 
     /** Returns the value of the property, such as {@code v0.3}. */

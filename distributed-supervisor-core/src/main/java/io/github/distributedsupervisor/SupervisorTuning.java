@@ -136,6 +136,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     private Behaviour behaviour() {
         Behaviour usual = Behaviour.of(defaults);
         return new Behaviour(
+                defaults,
                 usual.methodsUseDrainTime(),
                 Objects.requireNonNullElse(applyDeclarations, usual.applyDeclarations()),
                 Objects.requireNonNullElse(expireCasts, usual.expireCasts()),
@@ -145,7 +146,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     /**
      * Chooses the default behaviour of a version. Explicit settings win, in whichever order they are made.
      *
-     * @param version {@link Defaults#V0_3} is recommended; by default {@link Defaults#V0_2}
+     * @param version {@link Defaults#V0_4} is recommended; by default {@link Defaults#V0_2}
      * @return this
      */
     public B defaults(Defaults version) {

@@ -24,7 +24,7 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
  *
  * @param enabled Whether to create a supervisor.
- * @param defaults Version whose default behaviour applies: 'v0.3', which is recommended, or 'v0.2'. A property that is
+ * @param defaults Version whose default behaviour applies: 'v0.4', which is recommended, 'v0.3' or 'v0.2'. A property that is
  *     set explicitly wins.
  * @param applyDeclarations Whether existing children follow their declarations and on-demand templates once all nodes
  *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3.
