@@ -30,7 +30,7 @@ final class ClusterFixtureWriter {
         FixtureWriter.write(Path.of(arguments[0]), ClusterFixtureWriter::openAccounts, MODE);
     }
 
-    private static void openAccounts(DistributedSupervisor supervisor) {
+    static void openAccounts(DistributedSupervisor supervisor) {
         TimedFixtureWriter.subscribe(supervisor);
         supervisor.startChild(ChildSpec.of("account").name("durable"));
         supervisor.call("durable", 11L);

@@ -11,6 +11,9 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.boot.released.RowsFixtureWriter.Wallet;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -40,19 +43,27 @@ class ReleasedRowsTest {
     private final int port = FixtureWriter.somePort();
 
     @ParameterizedTest
-    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0"})
+    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271"})
     void rowsOpenWhole(String release) throws Exception {
         try (Connection connection = DriverManager.getConnection(url, "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
         }
-        boolean listed = release.equals("2260b4f0");
-        String[] mode = listed ? ClusterFixtureWriter.MODE : new String[0];
+        String[] mode = switch (release) {
+            case "3d7459f", "f4f6c828" -> new String[0];
+            case "2260b4f0" -> ClusterFixtureWriter.MODE;
+            default -> RowsFixtureWriter.MODE;
+        };
+        boolean listed = mode.length > 0;
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a", mode)) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
             if (listed) {
                 replaceListedNode(supervisor);
                 checkAccounts(supervisor);
+            }
+            if (release.equals("bf1dc271")) {
+                checkDueTime(node, supervisor);
+                checkWallets(supervisor);
             }
             checkConversion(node, supervisor);
             checkChildrenThatRan(supervisor);
@@ -89,12 +100,49 @@ class ReleasedRowsTest {
         assertThat(supervisor.<Long>call("declared", 0L, PATIENCE)).isEqualTo(13);
     }
 
+    /** This build notes the same time for the reminder, so each version finds the rows of the other. */
+    private static void checkDueTime(ConfigurableApplicationContext node, DistributedSupervisor supervisor) {
+        JdbcTemplate sql = node.getBean(JdbcTemplate.class);
+        assertThat(sql.queryForObject("SELECT nodes FROM supervisor_group", String.class))
+                .startsWith("~rows ");
+        String asleep = "SELECT due_at FROM supervised_child WHERE child_name = 'wallet:payer' AND phase = 'PASSIVE'";
+        List<Long> due = List.of(TimedFixtureWriter.TRIAL_ENDS.toEpochMilli());
+        assertThat(sql.queryForList(asleep, Long.class)).isEqualTo(due);
+        assertThat(wallet(supervisor, "payer").add(0)).isEqualTo(107);
+        await().until(() -> sql.queryForList(asleep, Long.class), due::equals);
+        assertThat(supervisor.operations().child("wallet:payer").orElseThrow().schedules())
+                .extracting(ScheduleReport::next)
+                .containsExactly(TimedFixtureWriter.TRIAL_ENDS);
+    }
+
+    private static void checkWallets(DistributedSupervisor supervisor) throws Exception {
+        for (int i = 0; i < RowsFixtureWriter.IDS.size(); i++) {
+            assertThat(wallet(supervisor, RowsFixtureWriter.IDS.get(i)).add(0)).isEqualTo(i + 1);
+        }
+        Wallet payer = wallet(supervisor, "payer");
+        assertThat(payer.pay("paid", Shop.order(3))).isEqualTo(7);
+        assertThatThrownBy(() -> payer.pay("paid", Shop.order(4))).isInstanceOf(RequestKeyException.class);
+        assertThatThrownBy(() -> payer.pay("refused", Shop.order(8)))
+                .isInstanceOf(RowsFixtureWriter.Refused.class)
+                .hasMessage("only 7 left");
+        assertThat(payer.add(0)).isEqualTo(107);
+
+        assertThat(wallet(supervisor, "closed").close(1))
+                .as("from the tombstone")
+                .isEqualTo(42);
+        assertThatThrownBy(() -> wallet(supervisor, "closed").add(0)).isInstanceOf(ChildNotFoundException.class);
+    }
+
+    private static Wallet wallet(DistributedSupervisor supervisor, String id) {
+        return supervisor.existingEntity("wallet", id, Wallet.class);
+    }
+
     /** The values are checked afterwards, so they have passed through both formats. */
     private static void checkConversion(ConfigurableApplicationContext node, DistributedSupervisor supervisor) {
         // only format 7 has the names of constants
         await().untilAsserted(() -> assertThat(node.getBean(JdbcTemplate.class)
                         .queryForList(
-                                "SELECT content FROM supervised_child WHERE child_type NOT IN ('till', 'account') AND NOT removed",
+                                "SELECT content FROM supervised_child WHERE child_type NOT IN ('till', 'account', 'wallet') AND NOT removed",
                                 byte[].class))
                 .hasSizeGreaterThan(4)
                 .allSatisfy(row -> assertThat(new String(row, StandardCharsets.ISO_8859_1))
