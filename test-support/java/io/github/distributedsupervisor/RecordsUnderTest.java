@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor;
 
-/** With {@code -Dcluster.records=database}, the tests of the database mode let the rows own the children. */
+/** The tests of the database mode let the rows own the children, unless they run with {@code -Dcluster.records=memory}. */
 public final class RecordsUnderTest {
 
     public static final String PROPERTY = "cluster.records";
-    private static final String PLACE = System.getProperty(PROPERTY, "memory");
+    private static final String PLACE = System.getProperty(PROPERTY, "database");
     public static final boolean IN_DATABASE = PLACE.equals("database");
 
     /** For the nodes, which also refuse a mistyped value. */

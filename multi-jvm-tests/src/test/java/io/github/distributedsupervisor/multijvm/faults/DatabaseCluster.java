@@ -94,7 +94,8 @@ final class DatabaseCluster implements AutoCloseable {
 
     void useRelease(Path jars) {
         processes.useRelease(jars);
-        omitRecordsSetting(); // a release does not know it
+        boolean knowsRows = jars.equals(ClassPaths.LAST_RELEASE);
+        recordsSetting = knowsRows ? RECORDS : List.of();
     }
 
     void useTheBuild() {
@@ -304,7 +305,9 @@ final class DatabaseCluster implements AutoCloseable {
         assertThat(verdict.regressions()).isEmpty();
         assertThat(states.storedAfter(Long.MIN_VALUE)).as("stored checkpoints").isPositive();
         assertThat(states.lostCheckpoints()).isEmpty();
-        assertThat(isMarked()).as("whether the rows own the children").isEqualTo(RecordsUnderTest.IN_DATABASE);
+        assertThat(isMarked())
+                .as("whether the rows own the children")
+                .isEqualTo(RecordsUnderTest.IN_DATABASE && !recordsSetting.isEmpty());
     }
 
     @Override

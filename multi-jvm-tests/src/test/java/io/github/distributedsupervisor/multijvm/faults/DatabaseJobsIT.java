@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Twenty scheduled methods run once on two nodes that are killed and split. The same methods run with ShedLock on the
@@ -37,7 +37,7 @@ class DatabaseJobsIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+    @DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
     void fastFailoverLeavesOnlyShortGaps() throws Exception {
         JobRuns runs = runThroughFaults("fast-jobs", JobNode.Failover.FAST);
         Predicate<String> own = job -> job.startsWith(JobNode.ONCE);

@@ -2,18 +2,26 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas of the last release are replaced under calls as a Deployment does it: a new one starts, an old one stops. */
+/** Two replicas of a release are replaced under calls as a Deployment does it: a new one starts, an old one stops. */
 class DatabaseRollingUpdateIT {
 
     @Test
-    void noStateIsLostAndNoChildRunsTwice() throws Exception {
-        assertThat(ClassPaths.LAST_RELEASE)
-                .as("the jars that .ci/release builds")
-                .isDirectory();
-        try (DatabaseCluster cluster = DatabaseCluster.create("rolling-update", 4)) {
-            cluster.useRelease(ClassPaths.LAST_RELEASE);
+    void fromTheLastRelease() throws Exception {
+        noStateIsLostAndNoChildRunsTwice(ClassPaths.LAST_RELEASE);
+    }
+
+    @Test
+    void fromTheReleaseBeforeRows() throws Exception {
+        noStateIsLostAndNoChildRunsTwice(ClassPaths.BEFORE_ROWS);
+    }
+
+    private static void noStateIsLostAndNoChildRunsTwice(Path release) throws Exception {
+        assertThat(release).as("the jars that .ci/release builds").isDirectory();
+        try (DatabaseCluster cluster = DatabaseCluster.create("update-from-" + release.getFileName(), 4)) {
+            cluster.useRelease(release);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);

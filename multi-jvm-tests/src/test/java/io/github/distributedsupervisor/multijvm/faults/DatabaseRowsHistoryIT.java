@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.distributedsupervisor.RecordsUnderTest;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Both nodes read and increment durable counters that fall asleep and wake, while nodes, network and database fail. */
-@EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseRowsHistoryIT {
 
     private static final int ROUNDS = Scenario.rounds(2);

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** What is different when rows own the children: less happens in an outage, and more after the loss of the only node. */
-@EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseRowsIT {
 
     private static final int CHILDREN = 20;

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** A cluster of the last release with many sleeping children is switched to rows under load, then back, and then again. */
-@EnabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "database")
+/** A cluster of 0.2.0 with many sleeping children is switched to rows under load, then back, and then again. */
+@DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseRowsSwitchIT {
 
     private static final int SLEEPERS = Integer.getInteger("faults.sleepers", 50_000);
@@ -28,7 +28,7 @@ class DatabaseRowsSwitchIT {
 
     @Test
     void everyStateAndReminderOutlastsTheSwitchAndTheWayBack() throws Exception {
-        assertThat(ClassPaths.LAST_RELEASE)
+        assertThat(ClassPaths.BEFORE_ROWS)
                 .as("the jars that .ci/release builds")
                 .isDirectory();
         try (DatabaseCluster created = DatabaseCluster.create("rows-switch", 4, 0)) {
@@ -51,7 +51,7 @@ class DatabaseRowsSwitchIT {
 
     private void fillTheRelease() throws Exception {
         cluster.useHeap(LARGE_HEAP);
-        cluster.useRelease(ClassPaths.LAST_RELEASE);
+        cluster.useRelease(ClassPaths.BEFORE_ROWS);
         tallies.startRecording(0);
         assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
         tallies.callAll(0, Tally.FILL, GROUP, SLEEPERS);
@@ -86,7 +86,7 @@ class DatabaseRowsSwitchIT {
     }
 
     private void keepOtherNodesOut() throws Exception {
-        cluster.useRelease(ClassPaths.LAST_RELEASE);
+        cluster.useRelease(ClassPaths.BEFORE_ROWS);
         assertThatThrownBy(() -> cluster.start(0)).hasMessageContaining("with end");
         assertThat(cluster.logOf(0)).contains("cluster.records: none here, database");
         tallies.awaitProgress(2);
@@ -110,7 +110,7 @@ class DatabaseRowsSwitchIT {
                 Pattern.compile("UPDATE supervisor_group SET nodes = '' .*").matcher(cluster.logOf(1));
         assertThat(advice.find()).isTrue();
         cluster.database.execute(advice.group());
-        cluster.useRelease(ClassPaths.LAST_RELEASE);
+        cluster.useRelease(ClassPaths.BEFORE_ROWS);
         tallies.startRecording(0);
         cluster.awaitActive(0);
         assertThat(cluster.node(0).ask("entries").get("entries")).isGreaterThanOrEqualTo(SLEEPERS);
