@@ -297,7 +297,8 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),
-                OnceRules.of(maxReceiptsSize, settings, store != null));
+                OnceRules.of(maxReceiptsSize, settings, store != null),
+                settings.behaviour().defaults());
         DistributedSupervisor supervisor = SupervisorAssembly.assemble(new SupervisorAssembly.Plan(
                 hazelcast,
                 name,

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -11,9 +12,15 @@ import java.util.Set;
  * What travels between a caller and a child besides the message and its answer.
  *
  * @param answers class names of the unchecked exceptions that are answers for all types of children
+ * @param followsCommits whether the state of a child is taken back when the commit of its method fails
  */
 public record CallRules(
-        Set<String> answers, CallerContexts contexts, ExceptionWriter writer, ExceptionReader reader, OnceRules once) {
+        Set<String> answers,
+        CallerContexts contexts,
+        ExceptionWriter writer,
+        ExceptionReader reader,
+        OnceRules once,
+        boolean followsCommits) {
 
     public static CallRules of(
             Set<String> answers,
@@ -21,13 +28,15 @@ public record CallRules(
             ExceptionClasses exceptions,
             MessageCodec codec,
             SizeLimits limits,
-            OnceRules once) {
+            OnceRules once,
+            Defaults defaults) {
         return new CallRules(
                 Set.copyOf(answers),
                 new CallerContexts(propagators, codec, limits),
                 new ExceptionWriter(exceptions, codec, limits),
                 new ExceptionReader(exceptions, codec),
-                once);
+                once,
+                defaults.includes(Defaults.V0_4));
     }
 
     /** Without limits and settings, for a child that runs outside a supervisor. */
@@ -38,6 +47,7 @@ public record CallRules(
                 new ExceptionClasses(loader, packages, Map.of()),
                 codec,
                 SizeLimits.NONE,
-                new OnceRules(Integer.MAX_VALUE, null));
+                new OnceRules(Integer.MAX_VALUE, null),
+                Defaults.V0_2);
     }
 }

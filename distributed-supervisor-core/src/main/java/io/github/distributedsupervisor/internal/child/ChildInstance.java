@@ -36,6 +36,7 @@ final class ChildInstance {
     private final ChildProcess process;
     private final InstanceState state;
     final RunHandling runs;
+    final Commits commits;
 
     /** How often the child has set or cancelled a reminder. */
     int reminderChanges;
@@ -63,6 +64,7 @@ final class ChildInstance {
         this.maker = maker;
         this.services = services;
         this.runs = new RunHandling(name, this, services.time());
+        this.commits = new Commits(this, services);
         this.state = new InstanceState(this, process, services);
         this.messages = new MessageHandling(name, this, services, maker);
         this.background = new BackgroundWork(this, services);
@@ -343,6 +345,10 @@ final class ChildInstance {
         if (ending != null) {
             background.stop(StopReason.TERMINATED); // its last elements wait for the record, like its last answers
             ending.record(durable, services.permit().getAsBoolean());
+        }
+        Throwable thrown = failure;
+        if (thrown != null) {
+            commits.crashed(thrown);
         }
         stop(ownReason(), true);
     }

@@ -312,6 +312,11 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
+    public Crash crash() {
+        return instance.commits.crash();
+    }
+
+    @Override
     public void captureIfChanged(Consumer<byte[]> keep) {
         if (!needsCapture() || capturedStep == steps || capturedStep == CAPTURE_WAITS) {
             return;

@@ -77,14 +77,21 @@ public final class FailureText {
                 thrown);
     }
 
-    /** The end of the log line of a crash: how the exception could be an answer instead. Empty if it cannot. */
-    public static String adviceOnCrash(Throwable failure) {
+    /** The end of the log line of a crash: what would prevent it. Empty if nothing is known. */
+    public static String adviceOnCrash(Throwable failure, Crash crash) {
+        if (crash != Crash.PLAIN) {
+            return ", because a commit has failed"
+                    + (crash == Crash.TAKEN_BACK
+                            ? ". It continues with its state from before this message, and the restart does not count towards a quarantine"
+                            : ", and its state may have changes that the database lacks")
+                    + ". To refuse such input without a restart, look for the conflict before the method changes anything";
+        }
         Throwable cause = unwrapped(failure);
         if (cause instanceof ChildInvocationException || cause instanceof ChildCallTimeoutException) {
             return LogText.of(", because a call failed: " + messageOf(cause) + adviceOnWrapper(cause));
         }
         return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
-                ? ". If its methods throw this exception to refuse a message, keep the child running with"
+                ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
                         + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
                         + ".class), or for all types with distributed-supervisor.answers"
                 : "";

@@ -66,6 +66,7 @@ final class MessageHandling {
         traits = MessageTraits.of(type);
         onceMethods = OnceMethod.allOf(type);
         if (factory != null) {
+            factory.reportTransactions(child, instance.commits::begin);
             factory.attach(child, new TaskMailbox(name, instance.process().mailbox(), services));
         }
     }
@@ -159,7 +160,9 @@ final class MessageHandling {
             failure = e;
             if (isCrash(e) && !isRefusal(e)) {
                 instance.requestEnd(e);
-            } else {
+            }
+            instance.commits.ended(e, true);
+            if (!instance.crashed()) {
                 logUnanswered(e);
             }
         } finally {
@@ -304,7 +307,9 @@ final class MessageHandling {
         boolean crashed = !refused && isCrash(failure);
         if (crashed) {
             instance.requestEnd(failure);
-        } else if (delivery.task() != null) {
+        }
+        instance.commits.ended(failure, delivery.task() == null);
+        if (delivery.task() != null && !instance.crashed()) {
             logUnanswered(failure);
         }
         if (failure instanceof UncallableException) {
@@ -329,6 +334,7 @@ final class MessageHandling {
         return (e instanceof RuntimeException
                         && !(e instanceof ChildReplyException
                                 || e instanceof UncallableException
+                                || instance.commits.cameAfterCommit(e)
                                 || traits.isAnswer(e, answers, services.calls().answers())))
                 || e instanceof Error;
     }

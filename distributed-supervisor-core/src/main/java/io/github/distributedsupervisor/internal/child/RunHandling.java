@@ -47,6 +47,9 @@ final class RunHandling {
         } catch (Throwable e) {
             if (instance.messages().isCrash(e)) {
                 instance.requestEnd(e);
+            }
+            instance.commits.ended(e, false);
+            if (instance.crashed()) {
                 return;
             }
             if (isRepeated(newRun, e)) {

@@ -125,6 +125,11 @@ public interface RunningChild {
         return false;
     }
 
+    /** What kind of exception has ended the child, if one has. Any thread. */
+    default Crash crash() {
+        return Crash.PLAIN;
+    }
+
     /** Captures the state between two messages, if the child has worked since the last such capture. Any thread. */
     default void captureIfChanged(Consumer<byte[]> keep) {}
 

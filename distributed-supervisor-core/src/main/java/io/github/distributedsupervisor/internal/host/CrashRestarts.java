@@ -24,6 +24,9 @@ final class CrashRestarts {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrashRestarts.class);
 
+    /** Slows a child down that sends itself a failing message in {@code onStart}. */
+    private static final long SHORTEST_LIFE_MILLIS = 50;
+
     private final ChildHost host;
     private final ControlThread threads;
     private final RestartBackOff backOff;
@@ -50,16 +53,28 @@ final class CrashRestarts {
         if (history.exceeds(intensity) || endangersNodes(failure, history)) {
             quarantine(child, history);
         } else {
-            host.change(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
-                if (child.leaving()) {
-                    return; // it was fenced while the crash was written, and nobody would stop a new instance
-                }
-                RunningChild next = host.newProcess(child.record(), child.mailbox);
-                child.backsOff(next);
-                child.runDeferred();
-                afterBackOff(next, failure, RestartDelay.millis(backOff, child.name, failures));
-            });
+            restartAfter(RestartDelay.millis(backOff, child.name, failures), child, history, failure);
         }
+    }
+
+    /** For a failure that callers can cause as often as they like. */
+    void restartUncounted(HostedChild child, ChildFailure failure) {
+        long ranMillis = child.ends(time.millis());
+        RestartHistory history = child.record().history().restartedUncounted(failure);
+        restartAfter(Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis), child, history, failure);
+    }
+
+    private void restartAfter(
+            long delayMillis, HostedChild child, RestartHistory history, @Nullable ChildFailure failure) {
+        host.change(child, record -> record.restarting(history, quorum, time.epochMillis()), () -> {
+            if (child.leaving()) {
+                return; // it was fenced while the crash was written, and nobody would stop a new instance
+            }
+            RunningChild next = host.newProcess(child.record(), child.mailbox);
+            child.backsOff(next);
+            child.runDeferred();
+            afterBackOff(next, failure, delayMillis);
+        });
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
+import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -51,7 +52,9 @@ record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirme
         host.onControl(process, child -> {
             host.events.stopped(child, reason, thrown, thrownBytes);
             Runnable restartOrRemove = () -> {
-                if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
+                if (failure != null && process.crash() == Crash.TAKEN_BACK) {
+                    restarts.restartUncounted(child, failure);
+                } else if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
                     restarts.restart(child, failure);
                 } else {
                     host.removeForGood(child, failure, NodeReply.RETRY);
@@ -69,7 +72,11 @@ record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirme
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = host.find(process.name());
         if (child != null && child.isCurrent(process) && !child.leaving()) {
-            LOG.warn("child '{}' crashed{}", child.name, FailureText.adviceOnCrash(thrown), LogText.of(thrown));
+            LOG.warn(
+                    "child '{}' crashed{}",
+                    child.name,
+                    FailureText.adviceOnCrash(thrown, process.crash()),
+                    LogText.of(thrown));
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
     }

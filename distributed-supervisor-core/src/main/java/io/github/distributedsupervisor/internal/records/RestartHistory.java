@@ -49,6 +49,11 @@ public record RestartHistory(
         return new RestartHistory(restarts + 1, newFailures, times, with(failure), suspicion, movedAt);
     }
 
+    /** Adds a restart that counts neither for the intensity nor for the back-off. */
+    public RestartHistory restartedUncounted(ChildFailure failure) {
+        return new RestartHistory(restarts + 1, failures, recent, with(failure), suspicion, movedAt);
+    }
+
     /** Whether there were more restarts than the intensity allows. */
     public boolean exceeds(RestartIntensity intensity) {
         return recent.size() > intensity.maxRestarts();

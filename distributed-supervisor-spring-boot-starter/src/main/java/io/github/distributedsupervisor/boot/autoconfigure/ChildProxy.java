@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
+import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Collections;
@@ -13,11 +14,14 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -31,9 +35,11 @@ import org.springframework.util.ClassUtils;
 /**
  * Fits the proxy that Spring has put around one child to the rules of a child. As the outermost interceptor, it notes
  * the exceptions with which other interceptors refuse a call. Such an exception cannot have damaged the child.
+ * It also reports a transaction that fails at its end.
  */
 final class ChildProxy implements MethodInterceptor {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(ChildProxy.class);
     private static final String CALL = ChildProxy.class.getName();
     private static final Set<String> OF_SUPERVISOR = Stream.concat(
                     Stream.of("onStart", "onStop", "onSchedule"),
@@ -46,10 +52,13 @@ final class ChildProxy implements MethodInterceptor {
     /** For a proxy inside a proxy, which does not see the attributes of the outer invocation. */
     private volatile Call latest = new Call();
 
+    private volatile Function<Child, ChildTransaction> transactions = target -> ChildTransaction.NONE;
+
     /** How far a call has come. */
     private static final class Call {
         volatile boolean entered;
         volatile boolean returned;
+        volatile @Nullable MethodTransaction transaction;
     }
 
     private ChildProxy() {}
@@ -106,10 +115,23 @@ final class ChildProxy implements MethodInterceptor {
     static boolean isRefusal(Child child, Throwable failure) {
         // Spring wraps a checked exception that the method does not declare
         Throwable thrown = failure instanceof UndeclaredThrowableException ? failure.getCause() : failure;
+        ChildProxy outermost = of(child);
+        return outermost != null && (outermost.refusals.remove(failure) || outermost.refusals.remove(thrown));
+    }
+
+    static void reportTransactions(Child child, Function<Child, ChildTransaction> begin) {
+        ChildProxy outermost = of(child);
+        if (outermost != null) {
+            outermost.transactions = begin;
+        }
+    }
+
+    private static @Nullable ChildProxy of(Child child) {
         return child instanceof Advised proxy
-                && proxy.getAdvisorCount() > 0
-                && proxy.getAdvisors()[0].getAdvice() instanceof ChildProxy outermost
-                && (outermost.refusals.remove(failure) || outermost.refusals.remove(thrown));
+                        && proxy.getAdvisorCount() > 0
+                        && proxy.getAdvisors()[0].getAdvice() instanceof ChildProxy outermost
+                ? outermost
+                : null;
     }
 
     @Override
@@ -122,7 +144,13 @@ final class ChildProxy implements MethodInterceptor {
             return result == null ? null : watched(result, invocation.getMethod(), call);
         } catch (Exception e) {
             note(e, call);
+            MethodTransaction transaction = call.transaction;
+            if (transaction != null) {
+                transaction.report(e, call.returned);
+            }
             throw e;
+        } finally {
+            call.transaction = null; // it holds a copy of the state
         }
     }
 
@@ -155,6 +183,7 @@ final class ChildProxy implements MethodInterceptor {
     /** The innermost interceptor. */
     private @Nullable Object enter(MethodInvocation invocation) throws Throwable {
         Call call = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL) instanceof Call own ? own : latest;
+        call.transaction = transactionOf(invocation, call);
         call.entered = true;
         call.returned = false; // a retry enters again
         Object result = invocation.proceed();
@@ -162,5 +191,25 @@ final class ChildProxy implements MethodInterceptor {
         return result != null && ReactorFailures.canWatch(invocation.getMethod())
                 ? ReactorFailures.watched(result, failure -> call.returned = false)
                 : result;
+    }
+
+    private @Nullable MethodTransaction transactionOf(MethodInvocation invocation, Call call) {
+        String method = invocation.getMethod().getName();
+        if (!(invocation.getThis() instanceof Child target)
+                || (OF_SUPERVISOR.contains(method) && !method.equals("onSchedule"))) {
+            return null;
+        }
+        MethodTransaction earlier = call.transaction;
+        if (earlier == null) {
+            return MethodTransaction.watch(() -> transactions.apply(target));
+        }
+        if (call.returned && !earlier.hasCommitted() && target instanceof Stateful) {
+            LOGGER.warn(
+                    "{}.{} is retried after its commit has failed, so it changes the state of its child twice. Move"
+                            + " @Retryable and @Transactional to a bean, and change the state after that has returned",
+                    target.getClass().getName(),
+                    method);
+        }
+        return earlier.again();
     }
 }

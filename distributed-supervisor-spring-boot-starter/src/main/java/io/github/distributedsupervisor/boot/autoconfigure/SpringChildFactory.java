@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
+import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -14,6 +15,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.AotDetector;
@@ -185,6 +187,16 @@ final class SpringChildFactory implements ChildFactory {
     @Override
     public boolean isRefusal(Child child, Throwable failure) {
         return ChildProxy.isRefusal(child, failure);
+    }
+
+    @Override
+    public void reportTransactions(Child child, Function<Child, ChildTransaction> begin) {
+        ChildProxy.reportTransactions(child, begin);
+    }
+
+    @Override
+    public boolean isFailedCommit(Throwable failure) {
+        return MethodTransaction.isFailedCommit(failure);
     }
 
     @Override

@@ -1,0 +1,162 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.spi.ChildTransaction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the state of a child follow the transactions of its methods. A commit fails after the method has changed the state,
+ * so its exception cannot be an answer after which the instance goes on. Used on the child's thread only, except where noted.
+ */
+final class Commits {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
+
+    private final ChildInstance instance;
+    private final ProcessServices services;
+
+    /** The last exception that the factory has reported, until the message or run has dealt with it. */
+    private @Nullable Throwable reported;
+
+    private boolean committed;
+
+    /** The last failed commit that was not taken back. */
+    private @Nullable Throwable warned;
+
+    /** The state for the next instance; null when the saved one is right, or there is no better one. */
+    private byte @Nullable [] before;
+
+    private volatile Crash crash = Crash.PLAIN;
+
+    Commits(ChildInstance instance, ProcessServices services) {
+        this.instance = instance;
+        this.services = services;
+    }
+
+    /** Can be called on any thread, but does nothing on another one, where a listener of a broker may call the child. */
+    ChildTransaction begin(Child target) {
+        if (!instance.process().isOwnThread()) {
+            return ChildTransaction.NONE;
+        }
+        byte[] copy = followsCommits() && !instance.isDurable() ? copyOfState(target) : null;
+        return new ChildTransaction() {
+            @Override
+            public void commitFailed(Throwable failure) {
+                reported = failure;
+                committed = false;
+                if (followsCommits()) {
+                    before = copy;
+                    takeBack(failure);
+                } else {
+                    warn(failure, "Set distributed-supervisor.defaults=v0.4, which takes them back");
+                }
+            }
+
+            @Override
+            public void failedAfterCommit(Throwable failure) {
+                reported = failure;
+                committed = true;
+            }
+        };
+    }
+
+    private boolean followsCommits() {
+        return services.calls().followsCommits();
+    }
+
+    private byte @Nullable [] copyOfState(Child target) {
+        try {
+            return target instanceof Stateful<?> stateful ? instance.state().stateOf(stateful) : null;
+        } catch (RuntimeException e) {
+            LOG.debug("could not copy the state of child '{}' before a transaction", name(), LogText.of(e));
+            return null;
+        }
+    }
+
+    /** Whether the child must keep its state, because its method has returned and committed before this exception. */
+    boolean cameAfterCommit(Throwable failure) {
+        return committed && followsCommits() && failure.equals(reported);
+    }
+
+    /**
+     * Deals with the exception that has ended a message or run. It may be the failed commit of a bean that the method has
+     * called.
+     *
+     * @param sent whether it was a message, and not work that the next instance would begin again by itself
+     */
+    void ended(Throwable failure, boolean sent) {
+        boolean known = failure.equals(reported);
+        reported = null;
+        if (!known && crash == Crash.PLAIN && isFailedCommit(failure)) {
+            failedInBean(failure);
+        }
+        if (sent && crash == Crash.FAILED_COMMIT && failure instanceof Exception) {
+            crash = Crash.TAKEN_BACK;
+        }
+    }
+
+    /** Only a durable child is known to have a state from before the method. Another would lose more than the message. */
+    private void failedInBean(Throwable failure) {
+        if (followsCommits() && instance.isDurable()) {
+            takeBack(failure);
+        } else if (followsCommits() && instance.termination() != null) {
+            instance.requestEnd(failure);
+        } else if (!instance.crashed()) {
+            warn(
+                    failure,
+                    "Change the child only after that commit, or put @Transactional on the method of the child"
+                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.4")
+                            + ", which takes them back");
+        }
+    }
+
+    private void takeBack(Throwable failure) {
+        crash = Crash.FAILED_COMMIT;
+        instance.requestEnd(failure);
+    }
+
+    private void warn(Throwable failure, String advice) {
+        LOG.warn(
+                "a commit of child '{}' has failed with {}. Unless the child crashes, the changes of its state and a"
+                        + " termination stay in effect, although the database has not taken its part. {}",
+                name(),
+                LogText.of(FailureText.summaryOf(failure)),
+                advice);
+        warned = failure;
+    }
+
+    private boolean isFailedCommit(Throwable failure) {
+        ChildFactory factory = instance.factory();
+        return factory != null && factory.isFailedCommit(failure);
+    }
+
+    /** Called when an exception ends the instance. Saves the state from before a failed commit for the next one. */
+    void crashed(Throwable failure) {
+        if (crash == Crash.PLAIN && (failure.equals(warned) || isFailedCommit(failure))) {
+            crash = Crash.FAILED_COMMIT;
+        }
+        byte[] state = before;
+        if (state != null && services.permit().getAsBoolean()) {
+            try {
+                instance.confirmed("the state", instance.owner().checkpoint(instance.process(), state));
+            } catch (SupervisorException e) {
+                LOG.warn("child '{}' may continue from its last checkpoint after a failed commit", name(), e);
+            }
+        }
+    }
+
+    /** Can be called on any thread. */
+    Crash crash() {
+        return crash;
+    }
+
+    private String name() {
+        return instance.process().name();
+    }
+}

@@ -1,0 +1,29 @@
+package io.github.distributedsupervisor.spi;
+
+/**
+ * The transaction around one call of a child's method. A {@link ChildFactory} reports here when its end has failed, so
+ * that the state of the child can follow the database. Used on the thread of the child, before the exception is thrown.
+ *
+ * @see ChildFactory#reportTransactions
+ */
+public interface ChildTransaction {
+
+    /** Ignores all reports. */
+    ChildTransaction NONE = new ChildTransaction() {};
+
+    /**
+     * Reports that the commit has failed. With {@code defaults: v0.4}, a new instance continues with the state from
+     * before the method. Otherwise a warning is logged.
+     *
+     * @param failure what the call is about to throw
+     */
+    default void commitFailed(Throwable failure) {}
+
+    /**
+     * Reports that the method has returned and its transaction has committed, but the call fails nevertheless. With
+     * {@code defaults: v0.4}, the exception is an answer.
+     *
+     * @param failure what the call is about to throw
+     */
+    default void failedAfterCommit(Throwable failure) {}
+}
