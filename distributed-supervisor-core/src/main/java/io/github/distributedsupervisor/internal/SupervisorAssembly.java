@@ -36,12 +36,14 @@ import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.records.RecordMergePolicy;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.store.StoreClock;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
@@ -108,14 +110,14 @@ public final class SupervisorAssembly {
         }
         ChildTypes types =
                 new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
+        NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
+        ChildWatch watch = watchOn(hazelcast);
+        ClusterTime time = timeOf(plan, identity, watch.clock());
         ThreadPools threads =
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
         AtomicReference<DefaultSupervisor> supervisor = new AtomicReference<>();
         AtomicBoolean closed = new AtomicBoolean();
         HazelcastTransport transport = new HazelcastTransport(hazelcast, name, codec, limits);
-        NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
-        ChildWatch watch = watchOn(hazelcast);
-        ClusterTime time = new ClusterTime(watch.clock());
         FlightRecorder recorder = recorder(plan, identity, time, threads);
         List<SupervisorListener> listeners = new ArrayList<>(plan.listeners());
         if (recorder != null) {
@@ -278,6 +280,12 @@ public final class SupervisorAssembly {
         node.withdraw(error);
         Thread current = Thread.currentThread();
         current.getUncaughtExceptionHandler().uncaughtException(current, error);
+    }
+
+    private static ClusterTime timeOf(Plan plan, NodeIdentity identity, Time clock) {
+        String node = identity.nameOf(plan.hazelcast().getCluster().getLocalMember());
+        return new ClusterTime(
+                clock, plan.store() == null ? 0 : StoreClock.correctionMillis(plan.store(), clock, node));
     }
 
     private static ChildWatch watchOn(HazelcastInstance hazelcast) {

@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.spi;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -52,4 +54,15 @@ public interface ChildStore {
      * @param name the name of the child
      */
     void forget(String name);
+
+    /**
+     * Reads the clock of the store's server. A node that finds no cluster begins with this time instead of its own, so
+     * that a wrong clock on its machine lets no receipt or child expire early. Called while the supervisor is built,
+     * which fails if this method keeps failing.
+     *
+     * @return empty, which is the default, if the store has no clock of its own
+     */
+    default Optional<Instant> readClock() {
+        return Optional.empty();
+    }
 }

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 
 /**
  * The common time of all nodes. Times in records use it, so they do not depend on the clocks of the machines. The first
- * node starts with its own clock. A node that joins takes over the time of the others. From then on, the time of a node
+ * node starts with the clock of the store, or without one with its own. A node that joins takes over the time of the others. From then on, the time of a node
  * follows its monotonic clock. It is set forward when another node is ahead, but never back. Any thread.
  */
 public class ClusterTime implements Time {
@@ -18,9 +18,14 @@ public class ClusterTime implements Time {
 
     /** @param clock the clock of this machine */
     public ClusterTime(Time clock) {
+        this(clock, 0);
+    }
+
+    /** @param correctionMillis by how much the clock of the store is ahead of that of this machine */
+    public ClusterTime(Time clock, long correctionMillis) {
         this.clock = clock;
         this.jumpedMillis = clock.millis();
-        this.differenceMillis = clock.epochMillis() - clock.millis();
+        this.differenceMillis = clock.epochMillis() + correctionMillis - clock.millis();
     }
 
     /** The clock of this machine, for times that only this node uses. */

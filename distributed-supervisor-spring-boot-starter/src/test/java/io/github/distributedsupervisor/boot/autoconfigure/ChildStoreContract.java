@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,6 +109,14 @@ abstract class ChildStoreContract {
 
     private static StoredChild child(long incarnation, long revision, boolean removed, int content) {
         return new StoredChild("Ann", "room", "RUNNING", removed, incarnation, revision, new byte[] {(byte) content});
+    }
+
+    @Test
+    void readsTheClockOfTheDatabase() {
+        ChildStore store = storeOf(cluster, database);
+        Instant before = Instant.now().minusSeconds(1);
+        assertThat(store.readClock().orElseThrow())
+                .isBetween(before, Instant.now().plusSeconds(1));
     }
 
     @Test

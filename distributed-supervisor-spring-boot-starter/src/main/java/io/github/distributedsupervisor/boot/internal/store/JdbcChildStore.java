@@ -7,11 +7,13 @@ import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.springframework.jdbc.core.RowMapper;
 
 /** Stores each child of one supervisor in a row. A database without a {@link Dialect} gets only portable SQL. */
@@ -48,6 +50,11 @@ public class JdbcChildStore implements BatchStore {
     @Override
     public boolean savesTogether() {
         return saves.upserts();
+    }
+
+    @Override
+    public Optional<Instant> readClock() {
+        return DatabaseClock.read(statements);
     }
 
     @Override

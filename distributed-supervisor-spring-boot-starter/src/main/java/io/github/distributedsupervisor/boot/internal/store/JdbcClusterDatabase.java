@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,11 @@ public record JdbcClusterDatabase(
                 ? Optional.of(
                         new JdbcRowTable(new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether())))
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<Instant> readClock() {
+        return reads.readClock();
     }
 
     @Override

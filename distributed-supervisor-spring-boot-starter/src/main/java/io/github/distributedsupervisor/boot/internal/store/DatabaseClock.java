@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reads the clock of the database as a number, so that no time zone of a session or driver affects it. */
+final class DatabaseClock {
+
+    private DatabaseClock() {}
+
+    /** Empty for a database without a dialect, whose time zone portable SQL does not tell. */
+    static Optional<Instant> read(Statements statements) {
+        return Optional.ofNullable(statements.dialect())
+                .map(dialect -> statements
+                        .of(Purpose.READ)
+                        .query(epochMillisIn(dialect), (row, number) -> Instant.ofEpochMilli(row.getLong(1)))
+                        .get(0));
+    }
+
+    private static String epochMillisIn(Dialect dialect) {
+        return switch (dialect) {
+            case POSTGRESQL, H2 -> "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
+            case MYSQL -> "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000";
+        };
+    }
+}
