@@ -1,18 +1,16 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.internal.support.ClassFile;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Recognizes a record whose constructor only assigns its parameters, so that a message of such records need not be read
- * back. Reflection does not tell this, so the class file is read (The Java Virtual Machine Specification, chapter 4).
+ * back. Reflection does not tell this, so the class file is read.
  */
 final class RecordConstructors {
 
@@ -25,45 +23,35 @@ final class RecordConstructors {
     private static final int PUTFIELD = 0xb5;
     private static final int INVOKESPECIAL = 0xb7;
 
-    private final DataInputStream in;
-    private final Map<Integer, String> texts = new HashMap<>();
-
-    /** From a field reference to its name and type, and from these to the name. */
-    private final Map<Integer, Integer> links = new HashMap<>();
-
-    private RecordConstructors(byte[] classFile) {
-        this.in = new DataInputStream(new ByteArrayInputStream(classFile));
-    }
+    private RecordConstructors() {}
 
     /** False also when the class file is not available. */
     static boolean onlyAssigns(Class<?> record) {
-        try (InputStream file =
-                record.getResourceAsStream("/" + record.getName().replace('.', '/') + ".class")) {
-            return file != null && new RecordConstructors(file.readAllBytes()).assigns(record.getRecordComponents());
+        ClassFile file = ClassFile.of(record).orElse(null);
+        try {
+            return file != null && assigns(file, record.getRecordComponents());
         } catch (IOException e) {
             return false;
         }
     }
 
-    private boolean assigns(RecordComponent[] components) throws IOException {
-        in.skipNBytes(8);
-        readConstants();
-        in.skipNBytes(6);
-        in.skipNBytes(2L * in.readUnsignedShort());
+    private static boolean assigns(ClassFile file, RecordComponent[] components) throws IOException {
         String canonical = Stream.of(components)
                 .map(each -> each.getType().descriptorString())
                 .collect(Collectors.joining("", "<init>(", ")V"));
-        findCode(canonical); // skips the fields, which have the structure of methods
-        if (!findCode(canonical) || in.read() != ALOAD_0 || in.read() != INVOKESPECIAL) {
+        DataInputStream in =
+                new DataInputStream(new ByteArrayInputStream(file.code().getOrDefault(canonical, new byte[0])));
+        if (in.read() != ALOAD_0 || in.read() != INVOKESPECIAL) {
             return false;
         }
         in.skipNBytes(2);
         int variable = 1;
         for (RecordComponent component : components) {
-            if (in.read() != ALOAD_0
-                    || loadedVariable() != variable
-                    || in.read() != PUTFIELD
-                    || !component.getName().equals(texts.get(links.get(links.get(in.readUnsignedShort()))))) {
+            if (in.read() != ALOAD_0 || loadedVariable(in) != variable || in.read() != PUTFIELD) {
+                return false;
+            }
+            ClassFile.Member field = file.member(in.readUnsignedShort());
+            if (field == null || !field.name().equals(component.getName())) {
                 return false;
             }
             variable += component.getType() == long.class || component.getType() == double.class ? 2 : 1;
@@ -71,43 +59,8 @@ final class RecordConstructors {
         return in.read() == RETURN;
     }
 
-    private void readConstants() throws IOException {
-        int count = in.readUnsignedShort();
-        for (int i = 1; i < count; i++) {
-            switch (in.read()) {
-                case 1 -> texts.put(i, in.readUTF());
-                case 9 -> links.put(i, in.readInt() & 0xFFFF);
-                case 12 -> links.put(i, in.readInt() >>> 16);
-                case 7, 8, 16, 19, 20 -> in.skipNBytes(2);
-                case 15 -> in.skipNBytes(3);
-                case 3, 4, 10, 11, 17, 18 -> in.skipNBytes(4);
-                case 5, 6 -> {
-                    in.skipNBytes(8);
-                    i++;
-                }
-                default -> throw new IOException("a constant of an unknown kind");
-            }
-        }
-    }
-
-    /** Reads a table of members up to the first instruction of a method, or to its end if it has no such method. */
-    private boolean findCode(String signature) throws IOException {
-        for (int members = in.readUnsignedShort(); members > 0; members--) {
-            in.skipNBytes(2);
-            String member = texts.get(in.readUnsignedShort()) + texts.get(in.readUnsignedShort());
-            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
-                if ("Code".equals(texts.get(in.readUnsignedShort())) && member.equals(signature)) {
-                    in.skipNBytes(12);
-                    return true;
-                }
-                in.skipNBytes(in.readInt());
-            }
-        }
-        return false;
-    }
-
     /** The number of the variable that the next instruction loads; -1 when it does something else. */
-    private int loadedVariable() throws IOException {
+    private static int loadedVariable(DataInputStream in) throws IOException {
         int code = in.read();
         if (code >= ILOAD && code <= ALOAD) {
             return in.read();
