@@ -20,7 +20,10 @@ public enum Defaults {
      */
     V0_3("v0.3"),
 
-    /** Recommended. It includes {@link #V0_3}. */
+    /**
+     * Recommended. In addition to {@link #V0_3}, only the user and tenant that made a call get its receipt, a failed commit
+     * takes back the state, and the starter refuses unresolved placeholders and answers a lost answer with another status.
+     */
     V0_4("v0.4");
 
     private final String text;

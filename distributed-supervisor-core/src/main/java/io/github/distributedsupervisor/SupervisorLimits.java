@@ -23,8 +23,9 @@ abstract class SupervisorLimits<B extends SupervisorLimits<B>> {
     abstract B self();
 
     /**
-     * Limits what one child remembers of calls with {@link Once} or a {@link RequestKey}. Further calls are refused until
-     * receipts expire. A receipt takes 35 bytes and its answer, and all of them are written with each state.
+     * Limits what one child remembers of calls with a {@link RequestKey}. Further such calls are refused until receipts
+     * expire. Open calls with {@link Once} have the same limit for themselves. A receipt counts with 35 bytes and its
+     * answer, and all of them are written with each state.
      *
      * @param bytes positive
      * @return this

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.spi;
 
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.RequestKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,4 +33,15 @@ public interface ContextPropagator {
      * @return removes the value again; runs on the same thread when the child's method has returned
      */
     Runnable restore(@Nullable Object value);
+
+    /**
+     * Tells who a caller is. With {@link Defaults#V0_4}, a call with a {@link RequestKey} gets the answer of an earlier
+     * one only if this is equal for both. Leave out what may differ in a repetition, such as roles or the id of a request.
+     *
+     * @param value a copy of the captured value
+     * @return the value itself by default; null if it says nothing about the caller
+     */
+    default @Nullable Object identityOf(Object value) {
+        return value;
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,10 +82,8 @@ public final class CallerContexts {
         }
         List<Runnable> resets = new ArrayList<>();
         for (ContextPropagator propagator : propagators) {
-            String text = headers.get(HEADER + propagator.name());
             try {
-                resets.add(propagator.restore(
-                        text == null ? null : codec.decode(Base64.getDecoder().decode(text))));
+                resets.add(propagator.restore(valueIn(headers, propagator)));
             } catch (Throwable e) {
                 reset(resets);
                 throw new InvalidMessageException(
@@ -92,6 +91,21 @@ public final class CallerContexts {
             }
         }
         return () -> reset(resets);
+    }
+
+    /** Who has sent a message, by the name of each context. Runs user code. */
+    public Map<String, @Nullable Object> identitiesIn(Map<String, String> headers) {
+        Map<String, @Nullable Object> identities = new HashMap<>();
+        for (ContextPropagator propagator : propagators) {
+            Object value = valueIn(headers, propagator);
+            identities.put(propagator.name(), value == null ? null : propagator.identityOf(value));
+        }
+        return identities;
+    }
+
+    private @Nullable Object valueIn(Map<String, String> headers, ContextPropagator propagator) {
+        String text = headers.get(HEADER + propagator.name());
+        return text == null ? null : codec.decode(Base64.getDecoder().decode(text));
     }
 
     private static void reset(List<Runnable> resets) {

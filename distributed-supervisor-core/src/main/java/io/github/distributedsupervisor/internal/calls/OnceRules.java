@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.function.Supplier;
@@ -10,24 +11,38 @@ public final class OnceRules {
 
     private final int maxBytes;
     private final @Nullable String whyUnsafe;
+    private final boolean bindsToCaller;
     private volatile Supplier<@Nullable String> earlierNodes = () -> null;
 
     OnceRules(int maxBytes, @Nullable String whyUnsafe) {
+        this(maxBytes, whyUnsafe, false);
+    }
+
+    private OnceRules(int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller) {
         this.maxBytes = maxBytes;
         this.whyUnsafe = whyUnsafe;
+        this.bindsToCaller = bindsToCaller;
     }
 
     public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
-        if (!settings.quorum().isOn()) {
-            return new OnceRules(
-                    maxBytes,
-                    "both sides of a split network would run the child. Set distributed-supervisor.cluster.type=database, or min-nodes=majority");
-        }
         return new OnceRules(
                 maxBytes,
-                stored || settings.backupCount() > 0
-                        ? null
-                        : "its receipts would be lost with its node. Set distributed-supervisor.store.type=jdbc, or raise backup-count");
+                unsafeIn(settings, stored),
+                settings.behaviour().defaults().includes(Defaults.V0_4));
+    }
+
+    private static @Nullable String unsafeIn(Settings settings, boolean stored) {
+        if (!settings.quorum().isOn()) {
+            return "both sides of a split network would run the child. Set distributed-supervisor.cluster.type=database, or min-nodes=majority";
+        }
+        return stored || settings.backupCount() > 0
+                ? null
+                : "its receipts would be lost with its node. Set distributed-supervisor.store.type=jdbc, or raise backup-count";
+    }
+
+    /** Whether a receipt is given only to the user and tenant that have made it. */
+    public boolean bindsToCaller() {
+        return bindsToCaller;
     }
 
     public int maxBytes() {

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,16 @@ public enum Rejection {
         return failed.type().equals(UNSUPPORTED.type()) || failed.type().equals(EARLIER_NODE.type());
     }
 
+    /** Whether the child itself has asked for a later repetition. */
+    public static boolean isRetryLater(ExceptionReader.Failure failed) {
+        return !failed.crashed() && failed.type().equals(RetryLaterException.class.getName());
+    }
+
     /** The exception for the caller; null when the failure is an exception of the child. */
     static @Nullable SupervisorException in(ExceptionReader.Failure failed, String child) {
+        if (isRetryLater(failed)) {
+            return new RetryLaterException(failed.message());
+        }
         for (Rejection each : values()) {
             if (failed.refused() && each.type().equals(failed.type())) {
                 return each.toException("child '" + child + "' " + failed.message());

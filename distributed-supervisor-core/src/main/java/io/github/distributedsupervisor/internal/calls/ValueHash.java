@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,30 @@ public final class ValueHash {
     private final IdentityHashMap<Object, Long> known = new IdentityHashMap<>();
     private final MessageCodec codec;
 
+    /** Chooses among the names of a class, field or constant; null for today's. */
+    private final @Nullable Function<List<String>, String> naming;
+
     public ValueHash(MessageCodec codec) {
+        this(codec, null);
+    }
+
+    /** Hashes as an earlier version of the application did, which had other names. */
+    ValueHash(MessageCodec codec, @Nullable Function<List<String>, String> naming) {
         this.codec = codec;
+        this.naming = naming;
+    }
+
+    /** The fields that make up an object of this class. Empty when only the codec knows its content. */
+    static Optional<List<Field>> fieldsOf(Class<?> type) {
+        return FIELDS.get(type);
+    }
+
+    private long ofName(String today, Function<Names, List<String>> all) {
+        return of(naming == null ? today : naming.apply(all.apply(new Names(codec))));
+    }
+
+    private long ofClass(Class<?> type) {
+        return ofName(type.getSimpleName(), names -> names.simpleOf(type));
     }
 
     private static MessageDigest sha256() {
@@ -87,7 +110,7 @@ public final class ValueHash {
             return ofKey(text).getMostSignificantBits();
         }
         if (value instanceof Enum<?> constant) {
-            return pair(of(constant.getDeclaringClass().getSimpleName()), of(constant.name()));
+            return pair(ofClass(constant.getDeclaringClass()), ofName(constant.name(), names -> names.of(constant)));
         }
         if (value instanceof Optional<?> optional) {
             return pair('?', of(optional.orElse(null)));
@@ -128,13 +151,13 @@ public final class ValueHash {
             Object content = read(field, value);
             boolean zero = content instanceof Number number ? number.doubleValue() == 0 : Boolean.FALSE.equals(content);
             if (content != null && !(zero && field.getType().isPrimitive())) {
-                sum += pair(of(field.getName()), of(content));
+                sum += pair(ofName(field.getName(), names -> names.of(value.getClass(), field)), of(content));
             }
         }
-        return pair(of(value.getClass().getSimpleName()), sum);
+        return pair(ofClass(value.getClass()), sum);
     }
 
-    private static @Nullable Object read(Field field, Object owner) {
+    static @Nullable Object read(Field field, Object owner) {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -114,6 +115,12 @@ final class Commits {
                             + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.4")
                             + ", which takes them back");
         }
+    }
+
+    /** Takes back what a call of a durable child has changed, because its caller is going to repeat it. */
+    void putOff(String why) {
+        crash = Crash.PUT_OFF;
+        instance.requestEnd(new RetryLaterException(why));
     }
 
     private void takeBack(Throwable failure) {

@@ -79,6 +79,9 @@ public final class FailureText {
 
     /** The end of the log line of a crash: what would prevent it. Empty if nothing is known. */
     public static String adviceOnCrash(Throwable failure, Crash crash) {
+        if (crash == Crash.PUT_OFF) {
+            return ", because a method threw RetryLaterException after it had changed the state or called terminate(). It continues with its state from before this call. Throw that exception before the method changes anything";
+        }
         if (crash != Crash.PLAIN) {
             return ", because a commit has failed"
                     + (crash == Crash.TAKEN_BACK

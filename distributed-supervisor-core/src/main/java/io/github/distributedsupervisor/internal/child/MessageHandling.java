@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
@@ -333,6 +334,7 @@ final class MessageHandling {
     boolean isCrash(Throwable e) {
         return (e instanceof RuntimeException
                         && !(e instanceof ChildReplyException
+                                || e instanceof RetryLaterException
                                 || e instanceof UncallableException
                                 || instance.commits.cameAfterCommit(e)
                                 || traits.isAnswer(e, answers, services.calls().answers())))

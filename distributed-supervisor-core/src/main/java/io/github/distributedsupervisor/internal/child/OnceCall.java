@@ -1,37 +1,58 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.calls.CallNumber;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.KeyedRequest;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.ValueHash;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.spi.MessageCodec;
-import java.util.Objects;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call that takes effect once, as its receipt identifies it.
  *
- * @param arguments the hash of the method and its arguments; 0 without a request key
+ * @param request null without a request key
  */
-public record OnceCall(Receipts.Id id, long arguments) {
+public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
 
-    /** Null when the call has neither a key nor a number, so that nobody repeats it. */
-    static @Nullable OnceCall of(
-            OnceMethod method, @Nullable CallNumber number, @Nullable Object[] message, MessageCodec codec) {
+    /** Null when the call has neither a key nor a number, so that nobody repeats it. Runs user code. */
+    public static @Nullable OnceCall of(
+            OnceMethod method,
+            @Nullable CallNumber number,
+            @Nullable Object[] message,
+            Map<String, String> headers,
+            CallRules rules,
+            MessageCodec codec) {
         String key = method.keyIn(message);
-        if (key != null) {
-            ValueHash hash = new ValueHash(codec);
-            return new OnceCall(Receipts.Id.ofKey(hash.ofKey(key)), hash.of(message));
+        if (key == null) {
+            return number == null ? null : new OnceCall(new Receipts.Id(number.sender(), number.number()), null);
         }
-        return number == null ? null : new OnceCall(new Receipts.Id(number.sender(), number.number()), 0);
+        Map<String, @Nullable Object> caller =
+                rules.once().bindsToCaller() ? rules.contexts().identitiesIn(headers) : Map.of();
+        return new OnceCall(
+                Receipts.Id.ofKey(new ValueHash(codec).ofKey(key)), new KeyedRequest(method, message, caller, codec));
     }
 
-    /** The reply that the tombstone of a child has for a call; null when it has none. Runs user code. */
-    public static @Nullable Reply replyFrom(
-            byte[] saved, CallNumber number, Payload message, MessageCodec codec, long now) {
-        OnceCall call = of(number.method(), number, (Object[]) Objects.requireNonNull(message.value(codec)), codec);
-        return Objects.requireNonNull(call).replyFrom(Receipts.of(saved, now));
+    /** The receipt of this call before its method begins, which may change the arguments. */
+    Receipts.Receipt openReceipt(long until, boolean withFields) {
+        return request == null
+                ? Receipts.Receipt.open(id, 0, new byte[0], until)
+                : Receipts.Receipt.open(id, request.hash(), request.details(withFields), until);
+    }
+
+    /** The refusal of a call that only has the key of this receipt; null when it is a repetition. */
+    @Nullable
+    Reply refusalBy(Receipts.Receipt receipt) {
+        String earlier = request == null ? null : request.differenceFrom(receipt.arguments(), receipt.details());
+        return earlier == null
+                ? null
+                : Reply.Failed.of(
+                        Rejection.KEY_REUSED,
+                        "knows this request key from " + earlier
+                                + "; nothing was executed. Use a new key for each request");
     }
 
     /** The reply to a repetition whose original is not running; null when this is no repetition. */
@@ -41,10 +62,9 @@ public record OnceCall(Receipts.Id id, long arguments) {
         if (receipt == null) {
             return null;
         }
-        if (receipt.arguments() != arguments) {
-            return Reply.Failed.of(
-                    Rejection.KEY_REUSED,
-                    "knows this request key from a call with another method or other arguments; nothing was executed. Use a new key for each request");
+        Reply refusal = refusalBy(receipt);
+        if (refusal != null) {
+            return refusal;
         }
         byte[] answer = receipt.answer();
         return answer != null
@@ -52,5 +72,10 @@ public record OnceCall(Receipts.Id id, long arguments) {
                 : Reply.Failed.of(
                         Rejection.INTERRUPTED,
                         "saved its state in the middle of this call, and stopped before the end. The call may have taken effect in part, and is not executed again");
+    }
+
+    /** The reply that the tombstone of a child has for this call; null when it has none. */
+    public @Nullable Reply replyFrom(byte[] tombstone, long now) {
+        return replyFrom(Receipts.of(tombstone, now));
     }
 }

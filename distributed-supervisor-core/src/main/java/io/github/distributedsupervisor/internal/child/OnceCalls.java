@@ -28,7 +28,9 @@ final class OnceCalls {
     private final Receipts receipts;
 
     /** The calls whose answer is not complete, each with the repetitions that wait for it. */
-    private final Map<OnceCall, List<Delivery>> running = new HashMap<>();
+    private final Map<Receipts.Id, Running> running = new HashMap<>();
+
+    private record Running(Receipts.Receipt receipt, List<Delivery> repetitions) {}
 
     OnceCalls(ChildInstance instance, ProcessServices services) {
         this.instance = instance;
@@ -45,15 +47,17 @@ final class OnceCalls {
     @Nullable
     Delivery admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
-        OnceMethod method = declared != null && (number == null || declared.keyIndex() >= 0)
-                ? declared
-                : Objects.requireNonNull(number).method();
+        OnceMethod method =
+                declared != null && (number == null || declared.keyIndex() >= 0 || declared.obstacle() != null)
+                        ? declared
+                        : Objects.requireNonNull(number).method();
         Reply refusal = refusalOf(method, message);
         if (refusal != null) {
             delivery.reply(refusal);
             return null;
         }
-        OnceCall call = OnceCall.of(method, number, message, services.codec());
+        OnceCall call =
+                OnceCall.of(method, number, message, delivery.envelope().headers(), services.calls(), services.codec());
         if (call == null) {
             return delivery;
         }
@@ -79,9 +83,11 @@ final class OnceCalls {
 
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
         OnceRules rules = services.calls().once();
-        String unsafe = instance.isDurable()
-                ? rules.whyUnsafe()
-                : "its state is not saved with each call. Annotate its class with @Durable";
+        String unsafe = method.obstacle() != null
+                ? method.obstacle()
+                : instance.isDurable()
+                        ? rules.whyUnsafe()
+                        : "its state is not saved with each call. Annotate its class with @Durable";
         String why = unsafe != null ? unsafe : rules.earlierNodes();
         if (why != null) {
             return Reply.Failed.of(
@@ -107,12 +113,18 @@ final class OnceCalls {
     }
 
     private boolean joinsRunning(OnceCall call, Delivery repetition) {
-        List<Delivery> waiting = running.get(call);
-        if (waiting != null) {
-            instance.process().mailbox().retain(repetition);
-            waiting.add(repetition);
+        Running original = running.get(call.id());
+        if (original == null) {
+            return false;
         }
-        return waiting != null;
+        Reply refusal = call.refusalBy(original.receipt());
+        if (refusal != null) {
+            repetition.reply(refusal);
+        } else {
+            instance.process().mailbox().retain(repetition);
+            original.repetitions().add(repetition);
+        }
+        return true;
     }
 
     private @Nullable Reply replyWithoutRunning(OnceCall call) {
@@ -120,37 +132,49 @@ final class OnceCalls {
             return Reply.Failed.of(Rejection.INTERRUPTED, "has got a call for which its sender no longer waits");
         }
         Reply earlier = call.replyFrom(receipts);
-        if (earlier != null || receipts.bytes() < services.calls().once().maxBytes()) {
+        int used = call.id().isKey() ? receipts.bytesOfKeys() : receipts.bytesOfNumbers();
+        if (earlier != null || used < services.calls().once().maxBytes()) {
             return earlier;
         }
         return Reply.Failed.of(
                 Rejection.FULL,
-                onThisNode() + " has " + receipts.bytes()
-                        + " bytes of receipts, and none has expired; nothing was executed. Slow down, return smaller answers, or raise distributed-supervisor.max-receipts-size");
+                onThisNode() + " has " + used + " bytes of receipts for "
+                        + (call.id().isKey() ? "request keys" : "open calls")
+                        + ", and none has expired; nothing was executed. Slow down, return smaller answers, or raise distributed-supervisor.max-receipts-size");
     }
 
     private Delivery begin(OnceCall call, Delivery delivery, LongSupplier until) {
         byte[] before = call.id().isKey() ? instance.state().lastOrCurrent() : null;
-        receipts.begin(call.id(), call.arguments(), until.getAsLong());
+        Receipts.Receipt open = call.openReceipt(
+                until.getAsLong(),
+                receipts.bytesOfDetails() < services.calls().once().maxBytes());
+        receipts.put(open);
         List<Delivery> repetitions = new ArrayList<>();
-        running.put(call, repetitions);
+        running.put(call.id(), new Running(open, repetitions));
         int reminders = instance.reminderChanges;
+        int step = instance.process().stepNumber();
         return new Delivery(delivery.envelope(), delivery.expiresAtNanos(), given -> {
-            running.remove(call);
+            running.remove(call.id());
             if (given instanceof Reply.Failed && instance.process().wasInterrupted()) {
                 instance.takeBack(); // a stop can cause any exception
             }
             Reply reply = instance.crashedThroughNoFault()
                     ? new Reply.Lost("the child was stopped during the call")
                     : encoded(given);
-            if (isRefusal(reply)
-                    && instance.termination() == null
+            if (call.id().isKey() && reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
+                receipts.cancel(call.id());
+                boolean ranAlone = !instance.messages().reentrant()
+                        || step == instance.process().stepNumber();
+                if (ranAlone && !instance.crashed() && !isAsBefore(before)) {
+                    instance.commits.putOff(failed.message());
+                }
+            } else if (isRefusal(reply)
                     && reminders == instance.reminderChanges
                     && before != null
-                    && Arrays.equals(before, instance.state().current())) {
+                    && isAsBefore(before)) {
                 receipts.cancel(call.id());
             } else if (!instance.crashed() && !(reply instanceof Reply.Lost)) {
-                receipts.end(call.id(), call.arguments(), until.getAsLong(), KeptAnswer.of(reply, services.codec()));
+                receipts.put(open.ended(until.getAsLong(), KeptAnswer.of(reply, services.codec())));
             }
             delivery.reply(reply);
             for (Delivery repetition : repetitions) {
@@ -158,6 +182,11 @@ final class OnceCalls {
                 repetition.reply(reply);
             }
         });
+    }
+
+    private boolean isAsBefore(byte @Nullable [] state) {
+        return instance.termination() == null
+                && Arrays.equals(state, instance.state().current());
     }
 
     private Reply encoded(Reply reply) {

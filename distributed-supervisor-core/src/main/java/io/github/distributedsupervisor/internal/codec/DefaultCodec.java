@@ -5,9 +5,11 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.support.FormerNames;
 import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import io.github.distributedsupervisor.internal.transport.SimpleValues;
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +24,7 @@ import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
 /** Reads both formats of values, and writes the one that all nodes can read: format 7, or Fory's own bytes. */
-public final class DefaultCodec implements StateCodec {
+public final class DefaultCodec implements StateCodec, FormerNames {
 
     /** The newest format of values, which nodes announce. */
     public static final int FORMAT = GraphCodec.FORMAT;
@@ -46,6 +48,16 @@ public final class DefaultCodec implements StateCodec {
     /** Whether two values are equal by what is saved of them, whatever their {@code equals} says. */
     public boolean areSame(@Nullable Object one, @Nullable Object other) {
         return graphs.areSame(one, other);
+    }
+
+    @Override
+    public List<String> formerNamesOf(String className) {
+        return graphs.classes().renames.formerNamesOf(className);
+    }
+
+    @Override
+    public List<String> formerNamesOf(Class<?> type, Field field) {
+        return graphs.classes().renames.formerNamesOf(type, field.getName());
     }
 
     /** Sets the function that tells whether all nodes read {@link #FORMAT}. It is called for each value. */

@@ -34,6 +34,7 @@ final class Renames {
     private static final String NAME = WORD + "(\\." + WORD + ")*";
     private static final Pattern LINE = Pattern.compile(NAME + "(=" + NAME + "|#" + WORD + "=(" + WORD + ")?)");
     private static final Pattern ANY_NAME = Pattern.compile(NAME);
+    private static final Pattern OUTER_CLASS = Pattern.compile("(^|\\.)\\p{Lu}");
 
     /** Ends the search for a package that was moved into itself. */
     private static final int MOST_NAMES = 64;
@@ -143,6 +144,38 @@ final class Renames {
     String fieldOfToday(Class<?> type, String field) {
         List<String> today = lines.get((type.getName() + "#" + field).replace('$', '.'));
         return today == null ? null : today.get(0);
+    }
+
+    /** Follows the lines backwards. */
+    List<String> formerNamesOf(String className) {
+        List<String> names = new ArrayList<>(List.of(className.replace('$', '.')));
+        for (int i = 0; i < names.size() && i < MOST_NAMES; i++) {
+            String name = names.get(i);
+            lines.forEach((old, successors) -> successors.stream()
+                    .filter(today -> !old.contains("#") && (name + ".").startsWith(today.replace('$', '.') + "."))
+                    .map(today -> old + name.substring(today.length()))
+                    .filter(former -> !names.contains(former))
+                    .forEach(names::add));
+        }
+        return names.stream().skip(1).map(Renames::binaryNameOf).toList();
+    }
+
+    /** The class is gone, so only the capital letter of an outer class tells it from a package. */
+    private static String binaryNameOf(String dotted) {
+        Matcher outer = OUTER_CLASS.matcher(dotted);
+        return outer.find()
+                ? dotted.substring(0, outer.end())
+                        + dotted.substring(outer.end()).replace('.', '$')
+                : dotted;
+    }
+
+    List<String> formerNamesOf(Class<?> type, String field) {
+        String prefix = type.getName().replace('$', '.') + "#";
+        return lines.entrySet().stream()
+                .filter(line ->
+                        line.getKey().startsWith(prefix) && line.getValue().contains(field))
+                .map(line -> line.getKey().substring(prefix.length()))
+                .toList();
     }
 
     /** A package or an outer class renames all that it contains. The line with the longest name comes first. */

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
-import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.FailureText;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -52,7 +51,7 @@ record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirme
         host.onControl(process, child -> {
             host.events.stopped(child, reason, thrown, thrownBytes);
             Runnable restartOrRemove = () -> {
-                if (failure != null && process.crash() == Crash.TAKEN_BACK) {
+                if (failure != null && !process.crash().counts()) {
                     restarts.restartUncounted(child, failure);
                 } else if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
                     restarts.restart(child, failure);

@@ -238,9 +238,9 @@ public final class Messenger {
             CompletableFuture<?> observed,
             BiConsumer<@Nullable Reply, Runnable> completer) {
         String name = call.name();
-        RepeatableCall repeatable = repeatableOf(call);
         Payload sent = prepared(name, call.message());
         Map<String, String> context = merged(call.context(), contextFor(name));
+        RepeatableCall repeatable = repeatableOf(call, context);
         MessageObserver.Sending sending = observe(name, call.kind(), sent);
         // the observer gets every exception of a child as text, whatever the caller gets
         AtomicReference<@Nullable RuntimeException> asText = new AtomicReference<>();
@@ -265,11 +265,11 @@ public final class Messenger {
         send(name, pending, sending);
     }
 
-    private @Nullable RepeatableCall repeatableOf(Call call) {
+    private @Nullable RepeatableCall repeatableOf(Call call, Map<String, String> context) {
         OnceMethod method = onceMethods.isEmpty() || call.kind() != Envelope.Kind.INVOKE
                 ? null
                 : onceMethods.get(call.message().signature());
-        return method == null ? null : new RepeatableCall(method, sender);
+        return method == null ? null : new RepeatableCall(method, sender, context);
     }
 
     static Map<String, String> merged(Map<String, String> first, Map<String, String> overriding) {
@@ -322,7 +322,7 @@ public final class Messenger {
             List<String> senders) {
         try {
             Reply reply = given == null && repeatable != null
-                    ? repeatable.lastReply(call.message(), codec, time.epochMillis())
+                    ? repeatable.lastReply(call.message(), calls, codec, time.epochMillis())
                     : given;
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));

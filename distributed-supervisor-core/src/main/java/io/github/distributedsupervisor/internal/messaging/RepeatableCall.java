@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
+import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.child.OnceCall;
@@ -10,6 +11,7 @@ import io.github.distributedsupervisor.internal.child.Payload;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Collections;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.UUID;
@@ -20,6 +22,7 @@ final class RepeatableCall {
 
     private final OnceMethod method;
     private final UUID sender;
+    private final Map<String, String> context;
 
     /** The numbers of the open calls of its channel. */
     private NavigableSet<Long> open = Collections.emptyNavigableSet();
@@ -32,9 +35,10 @@ final class RepeatableCall {
     /** The receipts in the tombstone of its child; null unless the child has ended. */
     volatile byte @Nullable [] remains;
 
-    RepeatableCall(OnceMethod method, UUID sender) {
+    RepeatableCall(OnceMethod method, UUID sender, Map<String, String> context) {
         this.method = method;
         this.sender = sender;
+        this.context = context;
     }
 
     /** Called with the lock of the channel, so that no call with a higher number is sent before this one counts as open. */
@@ -55,9 +59,14 @@ final class RepeatableCall {
 
     /** The reply that the child has given before it ended; null when there is none. Runs user code. */
     @Nullable
-    Reply lastReply(Payload message, MessageCodec codec, long now) {
+    Reply lastReply(Payload message, CallRules rules, MessageCodec codec, long now) {
         byte[] saved = remains;
-        return saved == null ? null : OnceCall.replyFrom(saved, number(), message, codec, now);
+        if (saved == null) {
+            return null;
+        }
+        Object[] parts = (Object[]) Objects.requireNonNull(message.value(codec));
+        return Objects.requireNonNull(OnceCall.of(method, number(), parts, context, rules, codec))
+                .replyFrom(saved, now);
     }
 
     /** After a lost attempt, no failure of a later one may claim that nothing was executed. */

@@ -14,17 +14,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a child remembers of the calls that take effect once. A receipt is dropped only when no repetition of its call
  * can be executed any more. All times are in epoch millis. Not thread-safe.
+ *
+ * <p>The details of a receipt are saved as the answer of a second receipt, whose id follows from the first. So a node of
+ * 0.3.0, which knows no details, reads the bytes and keeps them.
  */
 public final class Receipts {
 
     /** The answer of a call that has begun, but not ended. */
     private static final byte[] OPEN = {};
 
+    private static final byte[] NO_DETAILS = {};
+
     private static final long PRUNE_MILLIS = 1_000;
 
     private final Map<Id, Receipt> keyed = new LinkedHashMap<>();
     private final Map<UUID, Sender> senders = new LinkedHashMap<>();
-    private int bytes;
+    private int bytesOfKeys;
+    private int bytesOfDetails;
+    private int bytesOfNumbers;
     private long prunedAt;
 
     /**
@@ -42,6 +49,10 @@ public final class Receipts {
         public boolean isKey() {
             return number == 0;
         }
+
+        private Id ofDetails() {
+            return ofKey(new UUID(source.getMostSignificantBits() + 1, source.getLeastSignificantBits()));
+        }
     }
 
     /** The receipt of one call. */
@@ -51,14 +62,30 @@ public final class Receipts {
 
         private final Id id;
         private final long arguments;
+        private final byte[] details;
         private final long until;
         private final byte[] answer;
 
-        private Receipt(Id id, long arguments, long until, byte[] answer) {
+        private Receipt(Id id, long arguments, byte[] details, long until, byte[] answer) {
             this.id = id;
             this.arguments = arguments;
+            this.details = details;
             this.until = until;
             this.answer = answer;
+        }
+
+        /** The receipt of a call that begins. */
+        public static Receipt open(Id id, long arguments, byte[] details, long until) {
+            return new Receipt(id, arguments, details, until, OPEN);
+        }
+
+        public Receipt ended(long newUntil, byte[] newAnswer) {
+            return new Receipt(id, arguments, details, newUntil, newAnswer);
+        }
+
+        /** What else identifies the request; may be empty. */
+        public byte[] details() {
+            return details;
         }
 
         /** The hash of the method and its arguments; 0 without a request key. */
@@ -93,8 +120,13 @@ public final class Receipts {
         for (int left = in.hasRemaining() ? in.getInt() : 0; left > 0; left--) {
             all.heardFrom(new UUID(in.getLong(), in.getLong()), in.getLong(), in.getLong());
         }
+        Receipt last = null;
         while (in.hasRemaining()) {
-            all.put(read(in));
+            Receipt next = read(in);
+            last = last != null && next.id.equals(last.id.ofDetails())
+                    ? new Receipt(last.id, last.arguments, next.answer, last.until, last.answer)
+                    : next;
+            all.put(last);
         }
         all.prune(now);
         return all;
@@ -108,8 +140,8 @@ public final class Receipts {
         byte[] answer = new byte[in.getShort()];
         in.get(answer);
         return until == 0
-                ? new Receipt(new Id(source, value), 0, 0, answer)
-                : new Receipt(Id.ofKey(source), value, until, answer);
+                ? new Receipt(new Id(source, value), 0, NO_DETAILS, 0, answer)
+                : new Receipt(Id.ofKey(source), value, NO_DETAILS, until, answer);
     }
 
     private static void write(Receipt receipt, ByteBuffer out) {
@@ -119,6 +151,9 @@ public final class Receipts {
                 .putLong(isKey ? receipt.until : 0)
                 .putShort((short) receipt.answer.length)
                 .put(receipt.answer);
+        if (receipt.details.length > 0) {
+            write(new Receipt(receipt.id.ofDetails(), 0, NO_DETAILS, receipt.until, receipt.details), out);
+        }
     }
 
     private static ByteBuffer write(UUID id, ByteBuffer out) {
@@ -128,7 +163,7 @@ public final class Receipts {
     /** The bytes to save: the state itself when there are no receipts. */
     @SuppressWarnings("ByteBufferBackingArray") // the frame is a whole array
     public byte[] addTo(byte[] state) {
-        if (bytes == 0) {
+        if (bytes() == 0) {
             return state;
         }
         long until = 0;
@@ -139,7 +174,7 @@ public final class Receipts {
             until = Math.max(until, sender.until);
         }
         ByteBuffer out =
-                ReceiptFrame.around(state, Integer.BYTES + bytes, until).putInt(senders.size());
+                ReceiptFrame.around(state, Integer.BYTES + bytes(), until).putInt(senders.size());
         senders.forEach(
                 (id, sender) -> write(id, out).putLong(sender.lowestOpen).putLong(sender.until));
         senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> write(receipt, out)));
@@ -153,7 +188,7 @@ public final class Receipts {
         if (sender == null) {
             sender = new Sender();
             senders.put(id, sender);
-            bytes += Sender.BYTES;
+            bytesOfNumbers += Sender.BYTES;
         }
         sender.lowestOpen = Math.max(sender.lowestOpen, lowestOpen);
         sender.until = Math.max(sender.until, until);
@@ -166,7 +201,18 @@ public final class Receipts {
     }
 
     private void uncount(@Nullable Receipt receipt) {
-        bytes -= receipt == null ? 0 : receipt.bytes();
+        if (receipt != null) {
+            count(receipt, -1);
+        }
+    }
+
+    private void count(Receipt receipt, int sign) {
+        if (receipt.id.isKey()) {
+            bytesOfKeys += sign * receipt.bytes();
+            bytesOfDetails += receipt.details.length == 0 ? 0 : sign * (Receipt.BYTES + receipt.details.length);
+        } else {
+            bytesOfNumbers += sign * receipt.bytes();
+        }
     }
 
     /** Whether the sender no longer waits for this call. It may have run, although it has no receipt. */
@@ -186,18 +232,10 @@ public final class Receipts {
         return sender == null ? null : sender.receipts.get(id.number());
     }
 
-    public void begin(Id id, long arguments, long until) {
-        put(new Receipt(id, arguments, until, OPEN));
-    }
-
-    public void end(Id id, long arguments, long until, byte[] answer) {
-        put(new Receipt(id, arguments, until, answer));
-    }
-
-    private void put(Receipt receipt) {
+    public void put(Receipt receipt) {
         Id id = receipt.id;
         if (!isClosed(id)) {
-            bytes += receipt.bytes();
+            count(receipt, 1);
             uncount(
                     id.isKey()
                             ? keyed.put(id, receipt)
@@ -220,16 +258,29 @@ public final class Receipts {
         prunedAt = now;
         keyed.values().removeIf(receipt -> receipt.until <= now);
         senders.values().removeIf(sender -> sender.until <= now);
-        bytes = bytesOf(keyed.values());
-        senders.values().forEach(sender -> bytes += Sender.BYTES + bytesOf(sender.receipts.values()));
-    }
-
-    private static int bytesOf(Collection<Receipt> receipts) {
-        return receipts.stream().mapToInt(Receipt::bytes).sum();
+        bytesOfKeys = 0;
+        bytesOfDetails = 0;
+        bytesOfNumbers = senders.size() * Sender.BYTES;
+        keyed.values().forEach(receipt -> count(receipt, 1));
+        senders.values().forEach(sender -> sender.receipts.values().forEach(receipt -> count(receipt, 1)));
     }
 
     public int bytes() {
-        return bytes;
+        return bytesOfKeys + bytesOfDetails + bytesOfNumbers;
+    }
+
+    /** The size of the receipts for request keys, without their details. */
+    public int bytesOfKeys() {
+        return bytesOfKeys;
+    }
+
+    public int bytesOfDetails() {
+        return bytesOfDetails;
+    }
+
+    /** The size of the receipts for calls that only their sender repeats. */
+    public int bytesOfNumbers() {
+        return bytesOfNumbers;
     }
 
     /** The part of the saved bytes that is the state of the child; null when there are only receipts. */

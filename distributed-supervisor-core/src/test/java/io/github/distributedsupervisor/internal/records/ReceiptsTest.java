@@ -19,11 +19,35 @@ class ReceiptsTest {
 
     private final Receipts receipts = new Receipts();
 
+    private void end(Receipts.Id id, long arguments, long until, byte[] answer) {
+        receipts.put(Receipts.Receipt.open(id, arguments, new byte[0], until).ended(until, answer));
+    }
+
+    /** These bytes are two receipts for a node of 0.3.0, which keeps both in their order. */
+    @Test
+    void detailsAreSavedAsAReceiptOfFormat8AndDoNotCountAsKeys() {
+        receipts.put(Receipts.Receipt.open(KEY, 5, new byte[] {8, 9}, 1).ended(0x2000, new byte[] {7}));
+        byte[] saved = receipts.addTo(STATE);
+        assertThat(HexFormat.of().formatHex(saved))
+                .isEqualTo("8d57a7e8" + "0000004b" + "0000000000002000" + "00000000"
+                        + "00000000000000030000000000000004" + "0000000000000005" + "0000000000002000" + "000107"
+                        + "00000000000000040000000000000004" + "0000000000000000" + "0000000000002000" + "00020809"
+                        + "000000012a");
+
+        Receipts restored = Receipts.of(saved, 0x1000);
+        assertThat(restored.find(KEY).details()).containsExactly(8, 9);
+        assertThat(restored.bytesOfKeys()).isEqualTo(35);
+        assertThat(restored.addTo(STATE)).isEqualTo(saved);
+        restored.cancel(KEY);
+        assertThat(restored.addTo(STATE)).isEqualTo(STATE);
+        assertThat(Receipts.of(saved, 0x2000).addTo(STATE)).isEqualTo(STATE);
+    }
+
     @Test
     void lateCopyOfAClosedCallIsRefusedAlsoAfterARestart() {
         Receipts.Id first = new Receipts.Id(SENDER, 1);
         receipts.heardFrom(SENDER, 1, 9_000);
-        receipts.end(first, 0, 0, new byte[] {7});
+        end(first, 0, 0, new byte[] {7});
         receipts.heardFrom(SENDER, 2, 9_000);
         Receipts restored = Receipts.of(receipts.addTo(STATE), 8_999);
         restored.heardFrom(SENDER, 1, 5_000);
@@ -34,7 +58,7 @@ class ReceiptsTest {
 
     @Test
     void formatIsStable() {
-        receipts.end(KEY, 5, 0x2000, new byte[] {7});
+        end(KEY, 5, 0x2000, new byte[] {7});
         assertThat(HexFormat.of().formatHex(receipts.addTo(STATE)))
                 .isEqualTo(
                         "8d57a7e8" + "00000027" + "0000000000002000" + "00000000" + "00000000000000030000000000000004"
@@ -43,7 +67,7 @@ class ReceiptsTest {
 
     @Test
     void onlyARecordWithReceiptsHasFormat8() throws IOException {
-        receipts.end(KEY, 5, 9_000, new byte[] {7});
+        end(KEY, 5, 9_000, new byte[] {7});
         ChildRecord plain = TestRecords.created(1).checkpointed(STATE);
         ChildRecord used = plain.checkpointed(receipts.addTo(STATE));
         assertThat(Stream.of(plain, used, used.removed(null, 8_999), used.removed(null, 9_000))
@@ -61,7 +85,7 @@ class ReceiptsTest {
         for (int minute = 0; minute < 25; minute++) {
             receipts.prune(minute * 60_000L);
             for (int i = 0; i < 2_300; i++) {
-                receipts.end(Receipts.Id.ofKey(new UUID(minute, i)), 0, (minute + 10) * 60_000L, number);
+                end(Receipts.Id.ofKey(new UUID(minute, i)), 0, (minute + 10) * 60_000L, number);
             }
             assertThat(receipts.bytes()).isLessThan(DistributedSupervisorBuilder.DEFAULT_MAX_RECEIPTS_SIZE);
         }

@@ -14,10 +14,12 @@ import org.springframework.util.function.SingletonSupplier;
 final class AccessorPropagator implements ContextPropagator {
 
     private final String key;
+    private final boolean identifies;
     private final SingletonSupplier<ThreadLocalAccessor<Object>> accessor;
 
-    AccessorPropagator(String key, BeanFactory beanFactory) {
+    AccessorPropagator(String key, boolean identifies, BeanFactory beanFactory) {
         this.key = key;
+        this.identifies = identifies;
         this.accessor = SingletonSupplier.of(() -> find(key, beanFactory));
     }
 
@@ -50,6 +52,11 @@ final class AccessorPropagator implements ContextPropagator {
     @Override
     public @Nullable Object capture() {
         return accessor.obtain().getValue();
+    }
+
+    @Override
+    public @Nullable Object identityOf(Object value) {
+        return identifies ? value : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.internal.SecurityPropagator;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Applies the properties {@code answers} and {@code propagate} to the builders of the supervisors. */
+/** Applies the properties {@code answers}, {@code propagate} and {@code receipts-ignore} to the builders of the supervisors. */
 final class CallSettings {
 
     private final ConfigurableListableBeanFactory beanFactory;
@@ -23,9 +24,24 @@ final class CallSettings {
         this.beanFactory = beanFactory;
     }
 
-    void apply(DistributedSupervisorBuilder builder, List<String> answers, List<String> propagate) {
-        answers.stream().filter(StringUtils::hasText).forEach(name -> builder.answers(exceptionOf(name.strip())));
-        propagate.stream().filter(StringUtils::hasText).forEach(name -> builder.propagate(propagatorOf(name.strip())));
+    void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
+        namesIn(properties.answers()).forEach(name -> builder.answers(exceptionOf(name)));
+        List<String> propagate = namesIn(properties.propagate());
+        List<String> ignored = namesIn(properties.receiptsIgnore());
+        for (String name : ignored) {
+            if (!propagate.contains(name) || name.equalsIgnoreCase(SecurityPropagator.NAME)) {
+                throw new InvalidSupervisorSetupException(
+                        "distributed-supervisor.receipts-ignore contains '" + name + "', but can list only the keys of"
+                                + " ThreadLocalAccessors in distributed-supervisor.propagate, which is " + propagate
+                                + ".",
+                        "Correct or remove the name. The user of Spring Security cannot be ignored.");
+            }
+        }
+        propagate.forEach(name -> builder.propagate(propagatorOf(name, !ignored.contains(name))));
+    }
+
+    private static List<String> namesIn(List<String> property) {
+        return property.stream().filter(StringUtils::hasText).map(String::strip).toList();
     }
 
     /** Fails for a name that is still unknown. Called when all beans exist, because they may register accessors. */
@@ -48,7 +64,7 @@ final class CallSettings {
         }
     }
 
-    private ContextPropagator propagatorOf(String name) {
+    private ContextPropagator propagatorOf(String name, boolean identifies) {
         if (name.equalsIgnoreCase(MdcPropagator.NAME)) {
             return new MdcPropagator();
         }
@@ -57,7 +73,7 @@ final class CallSettings {
             return Security.of(beanFactory);
         }
         require(name, "io.micrometer.context.ContextRegistry", "io.micrometer:context-propagation");
-        AccessorPropagator propagator = new AccessorPropagator(name, beanFactory);
+        AccessorPropagator propagator = new AccessorPropagator(name, identifies, beanFactory);
         checks.add(propagator::check);
         return propagator;
     }

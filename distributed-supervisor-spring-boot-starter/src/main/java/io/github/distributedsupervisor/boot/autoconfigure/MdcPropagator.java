@@ -37,6 +37,11 @@ final class MdcPropagator implements ContextPropagator {
         return () -> MDC.setContextMap(before);
     }
 
+    @Override
+    public @Nullable Object identityOf(Object value) {
+        return null;
+    }
+
     private static Map<String, String> entries() {
         Map<String, String> entries = MDC.getCopyOfContextMap();
         return entries == null ? new HashMap<>() : new HashMap<>(entries);

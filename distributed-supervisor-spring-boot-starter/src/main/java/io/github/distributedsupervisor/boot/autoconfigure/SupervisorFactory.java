@@ -109,7 +109,7 @@ class SupervisorFactory {
                     e);
         }
         ChildTypes.find(beanFactory).registerWith(builder);
-        calls.apply(builder, properties.answers(), properties.propagate());
+        calls.apply(builder, properties);
         if (!first.supervisors().containsKey(name)) {
             oncePerCluster().ifAvailable(once -> once.registerWith(builder));
         }

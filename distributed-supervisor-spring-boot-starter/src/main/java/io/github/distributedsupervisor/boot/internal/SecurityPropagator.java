@@ -74,6 +74,14 @@ public final class SecurityPropagator implements ContextPropagator {
         return texts;
     }
 
+    /** The same user may repeat a call after another kind of login, or with other authorities. */
+    @Override
+    public Object identityOf(Object value) {
+        List<?> texts = (List<?>) value;
+        Login login = Login.valueOf((String) texts.get(0));
+        return List.of((login == Login.REMEMBERED ? Login.FULL : login).name(), texts.get(2));
+    }
+
     private static Login loginOf(Authentication user) {
         if (!user.isAuthenticated()) {
             return Login.NONE;

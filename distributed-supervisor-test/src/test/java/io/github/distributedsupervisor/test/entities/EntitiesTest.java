@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import io.github.distributedsupervisor.test.SupervisorClusterBuilder;
@@ -136,6 +137,42 @@ class EntitiesTest {
                 .hasMessageContaining("max-receipts-size");
         assertThat(cart.addAll("k0", Set.of("a"))).isEqualTo(1);
         assertThat(cart.articles()).hasSize(100);
+
+        cluster.loseAnswers("cart:full", 1);
+        assertThat(cart.add("a")).as("a call with @Once").isEqualTo(101);
+        assertThat(cart.addForAnHour(null))
+                .as("a call without its optional key")
+                .isEqualTo(102);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ask", "add-and-ask", "end-and-ask"})
+    void refusalForNowLeavesTheKeyFreeAndNoEffect(String action) {
+        cart(0, action).add("a");
+        long first =
+                cluster.supervisor().whereis("cart:" + action).orElseThrow().incarnation();
+        VolatileCart.PROVIDER_IS_DOWN.set(true);
+        try {
+            for (int i = 0; i < 12; i++) { // more often than a child may crash
+                assertThatThrownBy(existing(i % 2, action).addAnd("k", action)::join)
+                        .cause()
+                        .isInstanceOf(RetryLaterException.class)
+                        .hasMessage("the provider is down");
+            }
+        } finally {
+            VolatileCart.PROVIDER_IS_DOWN.set(false);
+        }
+        assertThat(existing(0, action).articles()).containsExactly("a");
+        if (action.equals("ask")) {
+            assertThat(cluster.supervisor().whereis("cart:ask").orElseThrow().incarnation())
+                    .isEqualTo(first);
+        }
+        for (int node = 0; node < 2; node++) {
+            assertThat(existing(node, action).addAnd("k", action).join()).isEqualTo(action);
+        }
+        if (!action.startsWith("end")) {
+            assertThat(existing(0, action).articles()).containsExactly("a", action);
+        }
     }
 
     @Test

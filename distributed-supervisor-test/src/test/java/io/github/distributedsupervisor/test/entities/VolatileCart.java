@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildReplyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 @SupervisedChild(value = "volatile", onDemand = true)
 class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     static final Semaphore HANGS = new Semaphore(0);
+    static final AtomicBoolean PROVIDER_IS_DOWN = new AtomicBoolean();
 
     CompletableFuture<String> later;
     final CompletableFuture<String> waiting = new CompletableFuture<>();
@@ -66,6 +69,9 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
     @Override
     public CompletableFuture<String> addAnd(String key, String action) {
+        if (action.equals("ask") && PROVIDER_IS_DOWN.get()) {
+            return CompletableFuture.failedFuture(new RetryLaterException("the provider is down"));
+        }
         add(action);
         if (action.contains("save")) {
             context.checkpoint();
@@ -73,6 +79,9 @@ class VolatileCart implements Cart, Child, Stateful<List<String>> {
 
         if (action.contains("end")) {
             context.terminate();
+        }
+        if (action.contains("ask") && PROVIDER_IS_DOWN.get()) {
+            throw new RetryLaterException("the provider is down");
         }
         if (action.endsWith("in " + context.incarnation())) {
             return hang(action);

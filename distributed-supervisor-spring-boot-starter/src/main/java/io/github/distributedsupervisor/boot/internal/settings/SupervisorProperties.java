@@ -54,8 +54,8 @@ import org.springframework.util.unit.DataSize;
  *     node.
  * @param maxStateSize Maximum size of the state of a child. A larger state is refused as a checkpoint, and a child
  *     moves without it.
- * @param maxReceiptsSize Maximum size of what one child remembers of calls that take effect once. Further such calls
- *     are refused until receipts expire.
+ * @param maxReceiptsSize Maximum size of what one child remembers of calls with a request key. Further such calls
+ *     are refused until receipts expire. Open calls with @Once have the same limit for themselves.
  * @param streams Limits for streams.
  * @param web Responses of Spring MVC and WebFlux.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
@@ -73,6 +73,8 @@ import org.springframework.util.unit.DataSize;
  *     packages, such as java.lang.IllegalArgumentException. Subclasses are included.
  * @param propagate Context of a caller that travels with each message to the child: 'security' (the user, without
  *     credentials), 'mdc', and keys of Micrometer's ThreadLocalAccessors. Use the same value on all nodes.
+ * @param receiptsIgnore Keys in 'propagate' whose values may differ when a call with a request key is repeated, such as
+ *     the id of a request. With the defaults v0.4, the user and all other keys except 'mdc' must be the same.
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
@@ -113,6 +115,7 @@ public record SupervisorProperties(
         @DefaultValue List<String> messagePackages,
         @DefaultValue List<String> answers,
         @DefaultValue List<String> propagate,
+        @DefaultValue List<String> receiptsIgnore,
         @DefaultValue List<DeclaredChild> children,
         @DefaultValue Map<String, SupervisorProperties> supervisors,
         @DefaultValue Store store,
@@ -127,6 +130,7 @@ public record SupervisorProperties(
         messagePackages = List.copyOf(messagePackages);
         answers = List.copyOf(answers);
         propagate = List.copyOf(propagate);
+        receiptsIgnore = List.copyOf(receiptsIgnore);
         children = List.copyOf(children);
         supervisors = Map.copyOf(supervisors);
     }
