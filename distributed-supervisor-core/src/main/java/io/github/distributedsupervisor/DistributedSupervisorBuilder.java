@@ -3,7 +3,7 @@ package io.github.distributedsupervisor;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
-import io.github.distributedsupervisor.internal.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.OnceRules;

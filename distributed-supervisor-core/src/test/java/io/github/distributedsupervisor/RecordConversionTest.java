@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
+import io.github.distributedsupervisor.internal.codec.ForyMessageCodec;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildStartException;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
+import io.github.distributedsupervisor.internal.codec.ForyMessageCodec;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.child.Envelope.Kind;
+import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.time.Duration;

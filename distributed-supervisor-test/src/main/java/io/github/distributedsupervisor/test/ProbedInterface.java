@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.child.Envelope.Kind;
+import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
 import io.github.distributedsupervisor.internal.messaging.TypedMethods;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

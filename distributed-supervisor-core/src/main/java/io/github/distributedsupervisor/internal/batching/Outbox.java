@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.batching;
 
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

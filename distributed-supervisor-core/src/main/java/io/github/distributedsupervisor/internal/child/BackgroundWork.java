@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.state.StateWrites;
@@ -300,7 +301,7 @@ public final class BackgroundWork {
         instance.reportIfFatal(failure);
         ChildFactory factory = instance.factory();
         boolean refused = failure instanceof RuntimeException && factory != null && factory.isRefusal(child, failure);
-        return FailureText.reply(
+        return Reply.Failed.of(
                 failure, false, refused, services.calls().writer().write(failure));
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.StopReason;
 import java.util.Map;

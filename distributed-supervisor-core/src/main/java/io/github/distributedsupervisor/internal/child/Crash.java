@@ -1,5 +1,11 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.ChildCallTimeoutException;
+import io.github.distributedsupervisor.ChildInvocationException;
+import io.github.distributedsupervisor.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
+
 /** What kind of exception has ended an instance. */
 public enum Crash {
     /** Any that is not listed below. */
@@ -14,5 +20,28 @@ public enum Crash {
     /** Whether it counts towards a quarantine. */
     public boolean counts() {
         return this == PLAIN || this == FAILED_COMMIT;
+    }
+
+    /** The end of the log line of a crash: what would prevent it. Empty if nothing is known. */
+    public String advice(Throwable failure) {
+        if (this == PUT_OFF) {
+            return ", because a method threw RetryLaterException after it had changed the state or called terminate(). It continues with its state from before this call. Throw that exception before the method changes anything";
+        }
+        if (this != PLAIN) {
+            return ", because a commit has failed"
+                    + (this == TAKEN_BACK
+                            ? ". It continues with its state from before this message, and the restart does not count towards a quarantine"
+                            : ", and its state may have changes that the database lacks")
+                    + ". To refuse such input without a restart, look for the conflict before the method changes anything";
+        }
+        Throwable cause = FailureText.unwrapped(failure);
+        if (cause instanceof ChildInvocationException || cause instanceof ChildCallTimeoutException) {
+            return LogText.of(", because a call failed: " + FailureText.messageOf(cause) + FailureText.adviceOnWrapper(cause));
+        }
+        return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
+                ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
+                        + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
+                        + ".class), or for all types with distributed-supervisor.answers"
+                : "";
     }
 }

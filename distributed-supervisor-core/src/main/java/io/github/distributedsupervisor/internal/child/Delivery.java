@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Durable;
@@ -96,7 +98,7 @@ final class DurableAnswers {
                                     + FailureText.summaryOf(failure))));
         } catch (Throwable e) {
             instance.requestEnd(e);
-            delivery.reply(FailureText.reply(e, true));
+            delivery.reply(Reply.Failed.of(e, true));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

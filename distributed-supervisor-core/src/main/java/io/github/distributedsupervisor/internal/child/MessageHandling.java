@@ -1,5 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -318,7 +323,7 @@ final class MessageHandling {
         } else {
             Thrown thrown =
                     delivery.task() != null ? null : services.calls().writer().write(failure);
-            reply(delivery, FailureText.reply(failure, crashed, refused, thrown));
+            reply(delivery, Reply.Failed.of(failure, crashed, refused, thrown));
         }
         delivery.ended(failure);
     }

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.HashMap;
 import java.util.List;

@@ -10,11 +10,11 @@ import io.github.distributedsupervisor.exception.DifferentSettingsException.Diff
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import com.hazelcast.cluster.Member;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.DifferentSettingsException.Difference;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import com.hazelcast.cluster.Address;
-import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.transport.RemovedException;
 import java.util.Map;
 import java.util.Set;

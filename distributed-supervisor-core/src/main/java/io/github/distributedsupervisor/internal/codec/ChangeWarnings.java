@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.child.CurrentChild;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.List;

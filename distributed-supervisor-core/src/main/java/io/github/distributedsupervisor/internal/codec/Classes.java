@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
-import io.github.distributedsupervisor.internal.transport.AllowedTypes;
-import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

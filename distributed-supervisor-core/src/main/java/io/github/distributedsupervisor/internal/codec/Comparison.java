@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
-import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

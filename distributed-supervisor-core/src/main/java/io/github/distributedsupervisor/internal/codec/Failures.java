@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
-import io.github.distributedsupervisor.internal.transport.Refusals;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what is thrown during writing or reading into an explanation that the user can act on. */

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.codec.Classes.Plan;
 import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;

@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.SavedObject;
-import io.github.distributedsupervisor.internal.transport.AllowedTypes;
-import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;

@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
-import io.github.distributedsupervisor.internal.transport.AllowedTypes;
-import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import java.util.Set;
 import org.apache.fory.Fory;
 import org.apache.fory.memory.MemoryBuffer;

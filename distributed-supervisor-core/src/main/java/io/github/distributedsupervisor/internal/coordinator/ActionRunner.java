@@ -10,7 +10,7 @@ import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Threads;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
 import java.util.function.Consumer;
 
 /**

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
-import io.github.distributedsupervisor.internal.transport.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

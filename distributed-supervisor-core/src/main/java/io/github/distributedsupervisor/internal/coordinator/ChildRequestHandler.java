@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.internal.cluster.LeaseAuthority;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import java.util.function.Consumer;
 
 /**

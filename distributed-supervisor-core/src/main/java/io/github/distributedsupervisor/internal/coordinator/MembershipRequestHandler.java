@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import java.util.function.Consumer;
 
 /**

@@ -9,7 +9,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;

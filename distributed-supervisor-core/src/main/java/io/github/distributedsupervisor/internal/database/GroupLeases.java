@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

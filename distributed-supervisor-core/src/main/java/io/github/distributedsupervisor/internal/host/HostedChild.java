@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

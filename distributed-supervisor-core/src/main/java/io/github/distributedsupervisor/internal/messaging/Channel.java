@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

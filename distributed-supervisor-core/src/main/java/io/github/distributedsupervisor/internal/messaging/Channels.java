@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.exception.MailboxFullException;
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;

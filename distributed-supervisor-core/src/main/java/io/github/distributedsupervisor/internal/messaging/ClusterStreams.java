@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.messaging;
 
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;

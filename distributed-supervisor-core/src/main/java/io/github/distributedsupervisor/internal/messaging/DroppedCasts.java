@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.messaging;
 
 import io.github.distributedsupervisor.ChildRef;
-import io.github.distributedsupervisor.internal.child.Envelope;
-import io.github.distributedsupervisor.internal.child.Payload;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.streams.MethodCall;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

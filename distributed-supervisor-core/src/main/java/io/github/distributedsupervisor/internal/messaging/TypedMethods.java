@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.ReturnTypes;
-import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.streams.MethodCall;
 import io.github.distributedsupervisor.internal.streams.StreamTypes;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;

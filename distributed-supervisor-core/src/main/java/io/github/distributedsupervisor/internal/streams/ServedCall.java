@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.streams;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.BackgroundWork;
-import io.github.distributedsupervisor.internal.child.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.child.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

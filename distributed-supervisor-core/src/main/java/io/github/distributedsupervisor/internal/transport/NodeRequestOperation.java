@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import com.hazelcast.internal.nio.BufferObjectDataInput;
 import com.hazelcast.internal.nio.BufferObjectDataOutput;
 import com.hazelcast.nio.ObjectDataInput;
@@ -9,7 +10,7 @@ import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,9 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.child.FailureText;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import java.io.IOException;

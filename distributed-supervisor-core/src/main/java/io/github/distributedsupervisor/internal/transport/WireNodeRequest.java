@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import static java.util.Objects.requireNonNull;
 
 import com.hazelcast.nio.ObjectDataInput;
@@ -8,11 +10,11 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.records.SpecFormat;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.Kind;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Kind;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.batching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.batching.SimulatedLine.Trip;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

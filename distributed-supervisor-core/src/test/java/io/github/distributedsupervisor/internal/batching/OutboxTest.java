@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.batching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.distributedsupervisor.internal.child.Payload;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Immutability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;

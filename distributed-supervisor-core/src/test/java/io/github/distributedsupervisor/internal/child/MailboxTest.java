@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

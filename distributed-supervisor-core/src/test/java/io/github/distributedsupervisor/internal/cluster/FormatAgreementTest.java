@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.transport.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.messaging.HandDrivenNetwork.Sent;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.messaging;
 
-import io.github.distributedsupervisor.internal.child.Reply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

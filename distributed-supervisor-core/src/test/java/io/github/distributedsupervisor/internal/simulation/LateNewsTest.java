@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.transport.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

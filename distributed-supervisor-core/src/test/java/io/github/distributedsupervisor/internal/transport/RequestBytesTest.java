@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.internal.nio.BufferObjectDataOutput;
@@ -13,10 +15,10 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.AuditRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.MembershipRequest;
-import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

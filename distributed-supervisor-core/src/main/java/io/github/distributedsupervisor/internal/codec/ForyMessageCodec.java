@@ -1,0 +1,143 @@
+package io.github.distributedsupervisor.internal.codec;
+
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.apache.fory.Fory;
+import org.apache.fory.ThreadSafeFory;
+import org.apache.fory.collection.ObjectArray;
+import org.apache.fory.config.ForyBuilder;
+import org.apache.fory.config.Language;
+import org.apache.fory.resolver.TypeInfo;
+import org.apache.fory.type.Descriptor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format before 7: the bytes of Apache Fory 1.6 in compatible mode. It is always read, and written while a node of an
+ * earlier version is in the cluster, so its settings never change.
+ */
+public final class ForyMessageCodec implements MessageCodec {
+
+    private static final int DEEPEST = 100;
+
+    private final AllowedTypes allowedTypes;
+    private final ThreadSafeFory fory;
+    private final ClassValue<Boolean> alwaysAllowed = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return isAllowed(type, new HashSet<>());
+        }
+    };
+
+    /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
+    public ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
+        this.allowedTypes = new AllowedTypes(packages);
+        this.fory = builder(classLoader, allowedTypes).withRefTracking(false).buildThreadLocalFory();
+        fory.registerCallback(each -> refuseOthers(each, allowedTypes));
+    }
+
+    /** The settings that all formats share. Call {@link #refuseOthers} with what it builds. */
+    public static ForyBuilder builder(ClassLoader classLoader, AllowedTypes allowed) {
+        return new ForyBuilder()
+                .withLanguage(Language.JAVA)
+                .withClassLoader(classLoader)
+                .requireClassRegistration(false)
+                .suppressClassRegistrationWarnings(true)
+                .withCompatible(true)
+                .withAsyncCompilation(false)
+                .withDeserializeUnknownClass(false)
+                .withMaxDepth(DEEPEST)
+                .withTypeChecker((resolver, className) -> allowed.allows(className));
+    }
+
+    /** Applies the list also to the classes that Fory knows by a number. */
+    public static void refuseOthers(Fory fory, AllowedTypes allowed) {
+        RefusingSerializer.replaceIn(fory, allowed);
+    }
+
+    @Override
+    public byte[] encode(@Nullable Object value) {
+        byte[] simple = SimpleValues.encode(value);
+        if (simple != null) {
+            return simple;
+        }
+        if (!allowedTypes.allows(Objects.requireNonNull(value).getClass().getName())) {
+            throw new InvalidMessageException(Refusals.ofClass(value.getClass().getName()), null);
+        }
+        try {
+            return fory.serialize(value);
+        } catch (Throwable e) {
+            fory.execute(each -> {
+                each.getWriteContext().getGenerics().reset(); // Fory would apply them to the next value
+                return null;
+            });
+            rethrowIfFatal(e);
+            throw new InvalidMessageException(
+                    "cannot encode " + value.getClass().getName() + ": " + Refusals.reasonOf(value, e), e);
+        }
+    }
+
+    @Override
+    public void check(Object immutable) {
+        if (!isAlwaysAllowed(immutable.getClass())) {
+            encode(immutable);
+        }
+    }
+
+    /** Whether each object of an immutable class can be encoded. */
+    public boolean isAlwaysAllowed(Class<?> immutable) {
+        return alwaysAllowed.get(immutable);
+    }
+
+    /** Whether a class is allowed and, for a record, also the types of its components. */
+    private boolean isAllowed(Class<?> type, Set<Class<?>> seen) {
+        if (type.isPrimitive() || !seen.add(type)) {
+            return true;
+        }
+        return allowedTypes.allows(type.getName())
+                && (!type.isRecord()
+                        || Arrays.stream(type.getRecordComponents())
+                                .allMatch(component -> isAllowed(component.getType(), seen)));
+    }
+
+    @Override
+    public @Nullable Object decode(byte[] bytes) {
+        return decode(bytes, (type, fields) -> {});
+    }
+
+    /** @param check gets the fields that the bytes have for each class */
+    public @Nullable Object decode(byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
+        try {
+            return SimpleValues.isOne(bytes)
+                    ? SimpleValues.decode(bytes)
+                    : fory.execute(each -> read(each, bytes, check));
+        } catch (Throwable e) {
+            rethrowIfFatal(e);
+            throw new InvalidMessageException("cannot decode a message: " + Refusals.reasonOf(e), e);
+        }
+    }
+
+    private static @Nullable Object read(Fory fory, byte[] bytes, BiConsumer<Class<?>, List<Descriptor>> check) {
+        // after a read, Fory resets only the size of this list
+        ObjectArray<TypeInfo> types = fory.getReadContext().getMetaReadContext().readTypeInfos;
+        Arrays.fill(types.objects, null);
+        Object value = fory.deserialize(bytes);
+        for (Object each : types.objects) {
+            if (each instanceof TypeInfo type && type.getTypeDef() != null) {
+                check.accept(type.getType(), type.getTypeDef().getDescriptors(fory.getTypeResolver(), type.getType()));
+            }
+        }
+        return value;
+    }
+
+    public static void rethrowIfFatal(Throwable e) {
+        if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
+            throw fatal;
+        }
+    }
+}

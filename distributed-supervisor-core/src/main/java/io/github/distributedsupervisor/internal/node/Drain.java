@@ -1,0 +1,286 @@
+package io.github.distributedsupervisor.internal.node;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.DrainTime;
+import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Threads;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the work of this node to the others. First it gives up its partitions. Then its children move, by default each
+ * to the new owner of the partition of its name. Children that no node can take are stopped, and their states stay
+ * in their records.
+ */
+public final class Drain {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+    private static final String DEMOTION = Drain.class.getName() + ".demotion";
+    private static final long STEP_MILLIS = 20;
+    private static final long LINGER_MILLIS = 150;
+    private static final long ANNOUNCE_MILLIS = 1_000;
+
+    private final HazelcastInstance hazelcast;
+    private final NodeDirectory directory;
+    private final ChildHost host;
+    private final UnsavedStates unsaved;
+    private final Threads threads;
+    private final Time time;
+    private final Runnable wake;
+    private final Timer thread;
+    private final Executor blocking;
+    private volatile boolean refused;
+    private final Settings settings;
+    /** Whether the application still serves requests, so that a child which cannot move must keep running. */
+    private volatile boolean serving;
+    /** When the children must have left. */
+    private volatile long deadline;
+
+    Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
+        this.hazelcast = context.hazelcast();
+        this.directory = context.directory();
+        this.host = host;
+        this.unsaved = unsaved;
+        this.threads = context.threads();
+        this.time = context.time();
+        this.wake = wake;
+        this.settings = context.settings();
+        this.thread = threads.ownThread("drain");
+        this.blocking = threads.ownThread("demote");
+    }
+
+    /** Drains this node for good. Completes with true if all children left in time. Otherwise the rest is stopped. */
+    public CompletableFuture<Boolean> run(Duration timeout, boolean withPartitions) {
+        allow(timeout);
+        return begin(timeout)
+                .thenComposeAsync(known -> giveUpPartitions(withPartitions), thread)
+                .thenComposeAsync(gone -> handOffChildren(), thread)
+                .thenComposeAsync(empty -> leave().thenApplyAsync(done -> empty, thread), thread);
+    }
+
+    /**
+     * Like {@link #run}, but this node keeps its partitions, still counts for the quorum of the others, and can
+     * {@linkplain #takeAgain take children again}. It does so before any child has left when no other node is ready,
+     * for example because all nodes were drained at the same time.
+     */
+    public CompletableFuture<Boolean> rest(Duration timeout) {
+        allow(timeout);
+        return begin(timeout)
+                .thenComposeAsync(
+                        known -> {
+                            if (directory.view().readyNodes().isEmpty()) {
+                                LOG.warn("this node keeps its children, because no other node can take them now");
+                                return takeAgain().thenApplyAsync(ready -> false, thread);
+                            }
+                            return handOffChildren()
+                                    .thenComposeAsync(
+                                            empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread),
+                                            thread);
+                        },
+                        thread);
+    }
+
+    /**
+     * Begins a drain while the application still serves requests. Completes with false, and takes children again, when
+     * no other node is ready any more, because all were told to stop at the same time.
+     */
+    CompletableFuture<Boolean> beginWhileServing(Duration timeout) {
+        allow(timeout);
+        return begin(timeout)
+                .thenComposeAsync(
+                        known -> directory.view().readyNodes().isEmpty()
+                                ? takeAgain().thenApplyAsync(ready -> false, thread)
+                                : CompletableFuture.completedFuture(true),
+                        thread);
+    }
+
+    /**
+     * Goes on like {@link #run}, but children that no other node can take keep running until {@link #endServing}. An
+     * empty node leaves at once, because the platform may kill it. It rests instead if the others need it for their
+     * {@code min-nodes}.
+     */
+    CompletableFuture<Boolean> runWhileServing() {
+        serving = true;
+        host.stops.keepChildrenWithoutTarget(true);
+        return CompletableFuture.completedFuture(true)
+                .thenComposeAsync(this::giveUpPartitions, thread)
+                .thenComposeAsync(gone -> handOffChildren(), thread)
+                .thenComposeAsync(
+                        empty -> (serving && isNeeded() ? announce(NodeState.RESTING) : leave())
+                                .thenApplyAsync(done -> empty, thread),
+                        thread);
+    }
+
+    private boolean isNeeded() {
+        int others = directory.view().readyNodes().size();
+        return others < settings.quorum().needed(others);
+    }
+
+    /** Lets the children stop that have stayed for the requests. Their time begins only now. */
+    void endServing(Duration timeout) {
+        if (host.all().stream().anyMatch(child -> !child.leaving())) {
+            allow(timeout);
+        }
+        host.stops.keepChildrenWithoutTarget(false);
+        serving = false;
+        wake.run();
+    }
+
+    private void allow(Duration timeout) {
+        deadline = time.millis() + timeout.toMillis();
+        host.stops.drainsWithin(new DrainTime(deadline, settings.behaviour().methodsUseDrainTime()));
+    }
+
+    private CompletableFuture<Boolean> begin(Duration timeout) {
+        return refuseNew(timeout)
+                .thenComposeAsync(
+                        done -> {
+                            refused = done;
+                            return announce(NodeState.DRAINING);
+                        },
+                        thread);
+    }
+
+    private CompletableFuture<Boolean> handOffChildren() {
+        host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 3); // slow children need the rest
+        return announce(NodeState.EVICTING)
+                .thenComposeAsync(known -> awaitChildrenGone(), thread)
+                .thenApplyAsync(
+                        empty -> {
+                            if (!empty) {
+                                LOG.warn("{} children did not leave in time and are stopped", host.count());
+                                stopAll();
+                            }
+                            return empty;
+                        },
+                        thread);
+    }
+
+    /**
+     * Refuses new children, also those that are already on their way to this node. Otherwise one could start here after
+     * the others have stopped counting this node.
+     */
+    private CompletableFuture<Boolean> refuseNew(Duration timeout) {
+        return threads.timer()
+                .within(timeout.toMillis(), CompletableFuture.runAsync(host::refuseNew, threads.control()))
+                .thenApplyAsync(
+                        refused -> {
+                            if (!refused) {
+                                LOG.warn(
+                                        "this node cannot leave properly: its control thread did not respond within {}",
+                                        timeout);
+                            }
+                            return refused;
+                        },
+                        thread);
+    }
+
+    private CompletableFuture<Boolean> announce(NodeState state) {
+        return threads.timer()
+                .within(ANNOUNCE_MILLIS, directory.become(state)) // after that, the next exchange tells them
+                .whenCompleteAsync((known, failure) -> wake.run(), thread);
+    }
+
+    private CompletableFuture<Boolean> giveUpPartitions(boolean wanted) {
+        if (!wanted || directory.view().readyNodes().isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        // at most half of the time, so that the children can still leave if the partitions do not
+        long half = Math.max(1, (deadline - time.millis()) / 2);
+        return awaitPartitionsGone(demotion(), time.millis() + half);
+    }
+
+    /** Waits until the partitions have left. Does not wait when no other node can take them. */
+    private CompletableFuture<Boolean> awaitPartitionsGone(CompletableFuture<?> demotion, long end) {
+        boolean over = demotion.isDone() || directory.view().readyNodes().isEmpty();
+        if (!over && time.millis() < end) {
+            return after(STEP_MILLIS).thenComposeAsync(done -> awaitPartitionsGone(demotion, end), thread);
+        }
+        if (!over) {
+            LOG.warn("this member could not give up its partitions in time; its children move without them");
+        }
+        return CompletableFuture.completedFuture(over);
+    }
+
+    /** Gives up the partitions of the Hazelcast member. Does this only once, because all its supervisors share them. */
+    private CompletableFuture<?> demotion() {
+        CompletableFuture<Void> made = new CompletableFuture<>();
+        if (hazelcast.getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
+            return underWay;
+        }
+        blocking.execute(() -> {
+            try {
+                hazelcast.getCluster().demoteLocalDataMember();
+            } catch (RuntimeException e) {
+                LOG.info("this member keeps its partitions until it shuts down: {}", e.getMessage());
+            }
+            made.complete(null);
+        });
+        return made;
+    }
+
+    /**
+     * Waits until all children have left. Completes with false when the time is over, or when only children are left
+     * that ignore their stop.
+     */
+    private CompletableFuture<Boolean> awaitChildrenGone() {
+        if (host.count() == 0) {
+            return CompletableFuture.completedFuture(true);
+        }
+        if (!serving && (time.millis() >= deadline || host.onlyAbandonedLeft())) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (!serving && directory.view().readyNodes().isEmpty()) {
+            threads.control().execute(() -> host.all().forEach(host.stops::stopForShutdown));
+        }
+        return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(), thread);
+    }
+
+    /**
+     * Tells the others that they need not count this node any more. First waits a moment until its last children have
+     * stopped.
+     */
+    CompletableFuture<Boolean> leave() {
+        return stopped(time.millis() + ANNOUNCE_MILLIS)
+                .whenCompleteAsync((gone, failure) -> threads.control().execute(unsaved::save), thread)
+                // if a child may still run here, the others must wait until this node is gone
+                .thenComposeAsync(
+                        gone -> refused && gone ? announce(NodeState.ABSENT) : CompletableFuture.completedFuture(false),
+                        thread)
+                // stay for a moment to refuse late messages, so that their senders look for the child again
+                .thenComposeAsync(known -> after(LINGER_MILLIS), thread);
+    }
+
+    /** Takes children again after {@link #rest}. Completes when the others know, after a second at the latest. */
+    public CompletableFuture<Boolean> takeAgain() {
+        host.stops.drainsWithin(null);
+        return CompletableFuture.runAsync(host::acceptNew, threads.control())
+                .thenComposeAsync(accepted -> announce(NodeState.READY), thread);
+    }
+
+    void stopAll() {
+        threads.control()
+                .execute(() -> host.all().forEach(child -> host.stops.release(child.name, 0, null, true, reply -> {})));
+    }
+
+    private CompletableFuture<Boolean> stopped(long end) {
+        boolean empty = host.count() == 0;
+        return empty || time.millis() >= end
+                ? CompletableFuture.completedFuture(empty)
+                : after(STEP_MILLIS).thenComposeAsync(done -> stopped(end), thread);
+    }
+
+    private CompletableFuture<Boolean> after(long millis) {
+        return threads.timer().within(millis, new CompletableFuture<>());
+    }
+}

@@ -1,0 +1,487 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
+import io.github.distributedsupervisor.internal.decisions.Audit;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
+import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
+import io.github.distributedsupervisor.internal.declarations.SameArguments;
+import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.operations.AuditReport;
+import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.NodeRole;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Attaches, joins, drains and closes this node, and waits for each of these steps. */
+final class NodeRuntime {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
+    /** Longer than all time limits of a node's start together. */
+    private static final long JOIN_MILLIS = 5_000;
+
+    private static final int LEASES_TO_JOIN = 5;
+    // join waits for the store, so that its children can be found right after the start of all nodes
+    private static final long RESTORE_MILLIS = 10_000;
+    private static final long TERMINATION_MILLIS = 1_000;
+    private static final long LAST_SAVES_MILLIS = 5_000;
+    private static final long LAST_CASTS_MILLIS = 2_000;
+    private static final long STEP_MILLIS = 20;
+    /** An application without open requests drains its node before the first save. */
+    private static final long FIRST_SAVE_MILLIS = 100;
+
+    private static final long SAVE_MILLIS = 1_000;
+    /** By how much a drain can exceed its timeout. */
+    private static final long FAREWELL_MILLIS = 10_000;
+
+    private final NodeContext context;
+    private final NodeDirectory directory;
+    private final EventDispatcher events;
+    private final Settings settings;
+    private final ChildHost host;
+    private final NodeParts node;
+    final HostList hostList;
+    final DeclarationWatch declarations;
+    private final Executor changes;
+    private final @Nullable RecordConversion conversion;
+    private final AtomicBoolean joined = new AtomicBoolean();
+    private final AtomicBoolean closed;
+    private volatile @Nullable HazelcastEvents hazelcastEvents;
+    private volatile boolean drained;
+    /** The drain that has begun while the application still served requests. Guarded by this object. */
+    private @Nullable CompletableFuture<Boolean> earlyDrain;
+    /** The nodes that were ready when that was tried. Guarded by this object. */
+    private final Set<String> successors = new HashSet<>();
+
+    private final AtomicBoolean shutdownBegun = new AtomicBoolean();
+
+    /**
+     * Attaches the node: it can communicate with the others, but takes no children.
+     *
+     * @param closed set when the node is closed
+     */
+    NodeRuntime(NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
+        this.context = context;
+        this.closed = closed;
+        this.directory = context.directory();
+        this.events = events;
+        this.settings = context.settings();
+        this.host = host;
+        this.hostList = new HostList(settings.nodes(), directory);
+        this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
+        this.changes = context.threads().ownThread("leave");
+        if (settings.behaviour().strictValues()) {
+            host.leavesUnreadableStatesTo(record -> UnreadableStates.nextNode(
+                    record,
+                    directory.view(),
+                    context.hazelcast().getCluster().getMembers().stream()
+                            .map(member -> member.getUuid().toString())
+                            .toList()));
+        }
+        if (types.codec() instanceof DefaultCodec codec) {
+            codec.follow(ValueRules.ofNode(settings, context.time(), events));
+            codec.writesNewestWhen(directory::allReadNewestFormat);
+            this.conversion = new RecordConversion(context, host, codec);
+
+        } else {
+            this.conversion = null;
+        }
+        this.declarations = new DeclarationWatch(context, types, new SameArguments(types.codec()));
+        node.loop.showsRecordsTo(this::see);
+        node.onSleeping = this::seeSleeping;
+        node.loop.atEachSweep(declarations::sweep);
+        node.queries.answersAboutDeclarationsBy(declarations::answer);
+        host.updates.checkStartsWith(declarations::beforeStart);
+        await(node.attach(), JOIN_MILLIS);
+    }
+
+    private void see(Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
+        if (conversion != null) {
+            conversion.see(compared, coordinated, hosted);
+        }
+        declarations.see(Stream.concat(coordinated.stream(), hosted.stream()).toList());
+    }
+
+    private boolean seeSleeping(List<ChildRecord> records) {
+        if (conversion != null) {
+            conversion.see(Set.of(), records, List.of());
+        }
+        return declarations.seeSleeping(records);
+    }
+
+    boolean hasJoined() {
+        return joined.get();
+    }
+
+    int unconvertedRecords() {
+        return conversion == null ? 0 : conversion.left();
+    }
+
+    /** The thread that renews the lease. */
+    Executor leaseThread() {
+        return node.leaseThread;
+    }
+
+    /** Answers a request that this node sends to itself. */
+    void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+        node.requests.control(request, replyTo);
+    }
+
+    /** Whether this node runs the child, and no other node can have taken it over. */
+    boolean runs(String child) {
+        return context.leases().holds() && host.hosts(child);
+    }
+
+    /** Lets this node take part. It takes children, unless the settings exclude it. */
+    void join() {
+        if (closed.get()) {
+            throw new IllegalStateException("the supervisor is closed");
+        }
+        directory.requireSameSettings();
+        if (joined.compareAndSet(false, true)) {
+            if (!settings.eventsSuppressed()) {
+                hazelcastEvents = new HazelcastEvents(context, node.lost, node.checks::look);
+            }
+            boolean takesChildren = hostList.includesThisNode();
+            hostList.report();
+            declarations.begin();
+            node.merge.listen(context.hazelcast());
+            await(
+                    node.join(takesChildren),
+                    JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
+            if (!context.leases().isAdmitted()) {
+                return; // a standby restores nothing, and has said why
+            }
+            if (!context.leases().holds()) {
+                LOG.info(
+                        "this node runs no children yet: {}",
+                        Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
+            }
+            await(node.restored.first(), RESTORE_MILLIS);
+        }
+    }
+
+    private static void await(CompletableFuture<?> answers, long millis) {
+        try {
+            answers.get(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a step did not finish within {} ms; the next sweep repeats what is needed", millis, e);
+        }
+    }
+
+    /** Moves the children away as soon as another node is ready, and saves their states until then. Does not wait. */
+    void beginShutdown() {
+        if (joined.get() && !closed.get() && shutdownBegun.compareAndSet(false, true)) {
+            inBackground(this::leaveEarly);
+            context.threads().control().after(FIRST_SAVE_MILLIS, this::saveAndLookAgain);
+        }
+    }
+
+    private void saveAndLookAgain() {
+        if (closed.get() || !context.leases().memberRuns()) {
+            return;
+        }
+        context.threads().control().after(SAVE_MILLIS, this::saveAndLookAgain);
+        if (context.leases().holds()) {
+            host.stops.saveStates();
+        }
+        if (!drained) {
+            inBackground(this::leaveEarly);
+        }
+    }
+
+    private synchronized void leaveEarly() {
+        if (drained || closed.get() || !context.leases().memberRuns() || directory.state() != NodeState.READY) {
+            return;
+        }
+        Set<String> others = directory.view().readyNodes();
+        others.remove(directory.self());
+        boolean first = successors.isEmpty();
+        if (!successors.addAll(others)) {
+            return; // nodes that stop together must not offer their children to each other again and again
+        }
+        if (first) {
+            await(directory.announceTermination("drain", statuses()), TERMINATION_MILLIS);
+        }
+        CompletableFuture<Boolean> begun = node.drain.beginWhileServing(settings.drainTimeout());
+        await(begun, settings.drainTimeout().toMillis() + FAREWELL_MILLIS);
+        if (begun.getNow(false)) {
+            drained = true;
+            earlyDrain = node.drain
+                    .runWhileServing()
+                    .whenCompleteAsync(
+                            (empty, failure) -> {
+                                declarations.end();
+                                if (hasLeft()) {
+                                    node.keeper.policy.retire(false);
+                                }
+                            },
+                            Runnable::run);
+        }
+    }
+
+    /** Whether this node has handed off its children for good, and only sends messages. */
+    boolean hasLeft() {
+        return drained && directory.state() == NodeState.ABSENT;
+    }
+
+    /** Adds an action that runs at each sweep, and must not block. */
+    void atEachSweep(Runnable action) {
+        node.loop.atEachSweep(action);
+    }
+
+    /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
+    synchronized boolean drain(Duration timeout) {
+        boolean emptied = leave(timeout, true, "drain");
+        declarations.end();
+        node.keeper.policy.retire(false);
+        return emptied;
+    }
+
+    /**
+     * Moves all children to other nodes. This node takes none until {@link #undrain}. It keeps its partitions, because
+     * Hazelcast can fail to give them back.
+     */
+    private synchronized void rest() {
+        if (joined.get() && !drained) {
+            Duration timeout = settings.drainTimeout();
+            handOffChildren(timeout, "drain", () -> node.drain.rest(timeout));
+            NodeState state = directory.state(); // it is ready again when no other node could take its children
+            drained = state != NodeState.READY && state != NodeState.HANGING;
+        }
+    }
+
+    private synchronized void undrain() {
+        if (isResting() && !closed.get()) {
+            await(node.drain.takeAgain(), JOIN_MILLIS);
+            drained = false;
+        }
+    }
+
+    private boolean isResting() {
+        return directory.state() == NodeState.RESTING;
+    }
+
+    /** Handles a request of another node to let this one take children again. */
+    private void undrainAsAsked(Consumer<NodeReply> replyTo) {
+        if (!isResting() || shutdownBegun.get()) {
+            replyTo.accept(NodeReply.declined(
+                    drained
+                            ? "it is still moving its children away, or its application is shutting down"
+                            : "it was not drained"));
+            return;
+        }
+        inBackground(this::undrain);
+        replyTo.accept(NodeReply.ok(0));
+    }
+
+    /** Handles a request of another node to drain this one. */
+    private void drainAsAsked(Consumer<NodeReply> replyTo) {
+        if (isAlone() && !drained) {
+            replyTo.accept(NodeReply.declined("no other node could take its children"));
+            return;
+        }
+        inBackground(this::rest);
+        replyTo.accept(NodeReply.ok(0));
+    }
+
+    /** Whether no other node could take the children of this one. */
+    private boolean isAlone() {
+        return directory.view().readyNodes().stream().allMatch(directory.self()::equals);
+    }
+
+    private void inBackground(Runnable change) {
+        changes.execute(() -> {
+            try {
+                change.run();
+            } catch (RuntimeException e) {
+                LOG.error("this node could not be drained, or take children again", e);
+            }
+        });
+    }
+
+    /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
+    int acceptLostNodes() {
+        int lost = context.status().acceptLosses();
+        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
+        directory.exchange();
+        return lost;
+    }
+
+    /** Drains this node after a fatal error of the JVM, unless no other node could take its children. */
+    void withdraw(VirtualMachineError error) {
+        boolean alone = isAlone();
+        LOG.error(
+                "a child caused a fatal error of the JVM; {}",
+                alone
+                        ? "this node keeps its children, because no other node can take them"
+                        : "this node moves its children to other nodes",
+                error);
+        if (!alone && !drained) {
+            inBackground(this::rest);
+        }
+    }
+
+    /** Describes this node for operators. */
+    NodeReport report() {
+        return node.queries.report(drained, context.records().storeReport());
+    }
+
+    Optional<NodeRole> role() {
+        return context.status().role();
+    }
+
+    LeaseKeeper keeper() {
+        return node.keeper;
+    }
+
+    /** Counts the inconsistencies that lasted for several sweeps. */
+    AuditReport audit() {
+        return new AuditReport(
+                node.auditor.count(Audit.Finding.MISSING),
+                node.auditor.count(Audit.Finding.DUPLICATE),
+                node.auditor.count(Audit.Finding.ORPHAN));
+    }
+
+    private boolean leave(Duration timeout, boolean withPartitions, String reason) {
+        CompletableFuture<Boolean> early = earlyDrain;
+        if (early != null) {
+            earlyDrain = null;
+            node.drain.endServing(timeout);
+            awaitEnd(early, timeout);
+        }
+        if (isResting()) {
+            await(node.drain.leave(), FAREWELL_MILLIS);
+        }
+        if (!joined.get() || drained) {
+            return host.count() == 0;
+        }
+        return handOffChildren(timeout, reason, () -> node.drain.run(timeout, withPartitions));
+    }
+
+    private boolean handOffChildren(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
+        drained = true;
+        if (!context.hazelcast().getLifecycleService().isRunning()) {
+            LOG.warn(
+                    "Hazelcast stopped before the supervisor: its {} children are stopped without a handoff",
+                    host.count());
+            context.threads().control().execute(() -> host.all().forEach(host.fencing::stopSilently));
+            return false;
+        }
+        if (successors.isEmpty()) { // otherwise they were told when the shutdown began
+            await(directory.announceTermination(reason, statuses()), TERMINATION_MILLIS);
+        }
+        return awaitEnd(drain.get(), timeout);
+    }
+
+    private boolean awaitEnd(CompletableFuture<Boolean> emptied, Duration timeout) {
+        await(emptied, 2 * timeout.toMillis() + FAREWELL_MILLIS);
+        if (!emptied.isDone()) {
+            node.drain.stopAll(); // the wait was interrupted
+        }
+        saveRest();
+        return !emptied.isCompletedExceptionally() && emptied.getNow(false);
+    }
+
+    private static void awaitWhile(BooleanSupplier condition, long millis) {
+        long deadline = Time.SYSTEM.millis() + millis;
+        try {
+            while (condition.getAsBoolean() && Time.SYSTEM.millis() < deadline) {
+                Thread.sleep(STEP_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void saveRest() {
+        awaitWhile(() -> context.records().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
+        long unsaved = context.records().storeReport().unsaved();
+        if (unsaved > 0) {
+            LOG.error(
+                    "the store does not have the last changes of {} children; they are lost if all nodes end before one of them"
+                            + " changes again",
+                    unsaved);
+        }
+    }
+
+    private Map<String, ChildStatus> statuses() {
+        Map<String, ChildStatus> statuses = new HashMap<>();
+        host.records().forEach(record -> statuses.put(record.name(), ChildDescriptions.statusOf(record)));
+        return statuses;
+    }
+
+    /**
+     * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
+     */
+    boolean hasNothingToHandOff() {
+        return host.count() == 0 || !context.leases().memberRuns();
+    }
+
+    /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
+    synchronized boolean close(BooleanSupplier castsAreUnsent) {
+        if (closed.get()) {
+            return false;
+        }
+        leave(settings.drainTimeout(), false, "close");
+        if (context.leases().memberRuns()) { // otherwise the children had no time to stop, which was logged
+            host.stops.reportBusyChildren();
+        }
+        // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
+        awaitWhile(
+                () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
+        await(node.keeper.policy.retire(true), settings.lease().toMillis());
+        closed.set(true);
+        HazelcastEvents listening = hazelcastEvents;
+        if (listening != null) {
+            listening.close();
+        }
+        try {
+            node.keeper.close();
+            if (joined.get()) {
+                node.loop.close();
+                node.merge.close(context.hazelcast());
+            }
+            context.transport().detach();
+            events.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
+    }
+}

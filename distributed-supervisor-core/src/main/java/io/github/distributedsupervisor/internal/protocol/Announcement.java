@@ -1,0 +1,80 @@
+package io.github.distributedsupervisor.internal.protocol;
+
+import io.github.distributedsupervisor.internal.decisions.Electorate;
+import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Standing;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a node, as it is sent to the other nodes.
+ *
+ * @param node the member's id
+ * @param name the readable name of the node
+ * @param state whether it accepts children
+ * @param children the number of its children
+ * @param settings the settings that must be the same on all nodes, as text
+ * @param version increases with each change, so that a delayed announcement does not replace a newer one
+ * @param electorate the nodes that a majority is calculated from, as this node knows them
+ * @param types the types of children that it can run; null for all types
+ * @param time the cluster time in epoch millis; 0 when the node has no cluster time yet
+ * @param format the newest format of values that it reads; 0 for a node from before format 7
+ * @param standing null unless a database decides which nodes run children
+ * @param readsBatches whether it knows the operation for several messages
+ */
+public record Announcement(
+        String node,
+        String name,
+        NodeState state,
+        int children,
+        String settings,
+        long version,
+        Electorate electorate,
+        @Nullable Set<String> types,
+        long time,
+        int format,
+        @Nullable Standing standing,
+        boolean readsBatches) {
+
+    /** The newest format of values that this version reads. */
+    public static final int FORMAT = 7;
+
+    /** Without a standing and without batches. */
+    public Announcement(
+            String node,
+            String name,
+            NodeState state,
+            int children,
+            String settings,
+            long version,
+            Electorate electorate,
+            @Nullable Set<String> types,
+            long time) {
+        this(node, name, state, children, settings, version, electorate, types, time, FORMAT, null, false);
+    }
+
+    /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
+    public Announcement withoutElectorate() {
+        return with(Electorate.NONE, standing);
+    }
+
+    public Announcement with(Standing newStanding) {
+        return with(electorate, newStanding);
+    }
+
+    private Announcement with(Electorate newElectorate, @Nullable Standing newStanding) {
+        return new Announcement(
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                newElectorate,
+                types,
+                time,
+                format,
+                newStanding,
+                readsBatches);
+    }
+}
