@@ -88,7 +88,7 @@ class ArchitectureTest {
                 .callMethod(UUID.class, "randomUUID")),
         A_RUNNING_CHILD_KNOWS_NO_HAZELCAST(noClasses()
                 .that()
-                .resideInAnyPackage("..internal.child..", "..internal.calls..", DECISIONS)
+                .resideInAnyPackage("..internal.child..", "..internal.protocol..", "..internal.calls..", DECISIONS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.hazelcast..")),

@@ -34,18 +34,57 @@ class PackagesTest {
         CALLS(SUPPORT),
         TLS(SUPPORT),
         STATE(SUPPORT, RECORDS),
-        CHILD(SUPPORT, STATE, CALLS),
-        HISTORY(SUPPORT, CHILD),
-        BATCHING(SUPPORT, CALLS, CHILD),
-        STREAMS(SUPPORT, STATE, CALLS, CHILD),
-        TRANSPORT(SUPPORT, GROUP, RECORDS, DECISIONS, CALLS, CHILD, BATCHING, STREAMS),
-        CODEC(SUPPORT, STATE, CHILD, TRANSPORT),
-        CLUSTER(SUPPORT, GROUP, RECORDS, DECISIONS, CHILD, TRANSPORT),
-        DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, TRANSPORT, CLUSTER),
-        HOST(SUPPORT, RECORDS, DECISIONS, STATE, CHILD, TRANSPORT, CLUSTER),
-        COORDINATOR(SUPPORT, RECORDS, DECISIONS, CHILD, TRANSPORT, CLUSTER, HOST),
-        DECLARATIONS(SUPPORT, RECORDS, DECISIONS, TRANSPORT, CLUSTER, CODEC, HOST),
-        MESSAGING(SUPPORT, STREAMS, RECORDS, DECISIONS, CALLS, CHILD, TRANSPORT, CLUSTER, HOST);
+        PROTOCOL(SUPPORT, GROUP, RECORDS, DECISIONS, CALLS),
+        CODEC(SUPPORT, STATE),
+        CHILD(SUPPORT, PROTOCOL, STATE, CALLS),
+        HISTORY(SUPPORT),
+        BATCHING(SUPPORT, CALLS, PROTOCOL),
+        STREAMS(SUPPORT, STATE, CALLS, PROTOCOL, CHILD),
+        TRANSPORT(SUPPORT, GROUP, RECORDS, DECISIONS, CALLS, PROTOCOL, BATCHING, STREAMS),
+        CLUSTER(SUPPORT, GROUP, RECORDS, DECISIONS, PROTOCOL, TRANSPORT),
+        QUORUM(SUPPORT, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
+        DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
+        HOST(SUPPORT, RECORDS, DECISIONS, STATE, PROTOCOL, CHILD, TRANSPORT, CLUSTER),
+        COORDINATOR(SUPPORT, RECORDS, DECISIONS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
+        DECLARATIONS(SUPPORT, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER, CODEC, HOST),
+        MESSAGING(SUPPORT, STREAMS, RECORDS, DECISIONS, CALLS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
+        CLIENT(
+                SUPPORT,
+                RECORDS,
+                DECISIONS,
+                CALLS,
+                PROTOCOL,
+                HISTORY,
+                STREAMS,
+                TRANSPORT,
+                CLUSTER,
+                HOST,
+                COORDINATOR,
+                DECLARATIONS,
+                MESSAGING),
+        NODE(
+                SUPPORT,
+                GROUP,
+                RECORDS,
+                STORE,
+                DECISIONS,
+                CALLS,
+                TLS,
+                STATE,
+                PROTOCOL,
+                CODEC,
+                CHILD,
+                HISTORY,
+                STREAMS,
+                TRANSPORT,
+                CLUSTER,
+                QUORUM,
+                DATABASE,
+                HOST,
+                COORDINATOR,
+                DECLARATIONS,
+                MESSAGING,
+                CLIENT);
 
         private final Set<String> mayUse;
 
@@ -81,8 +120,8 @@ class PackagesTest {
     }
 
     @Test
-    void everyInternalPackageIsListed() {
-        assertThat(CORE.stream().map(JavaClass::getPackageName).filter(name -> name.startsWith(INTERNAL)))
+    void everyInternalClassIsInAListedPackage() {
+        assertThat(CORE.stream().map(JavaClass::getPackageName).filter(name -> (name + ".").startsWith(INTERNAL)))
                 .containsOnly(Stream.of(InternalPackage.values())
                         .map(InternalPackage::packageName)
                         .toArray(String[]::new));

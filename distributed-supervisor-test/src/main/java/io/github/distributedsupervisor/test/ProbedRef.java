@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.exception.CallCycleException;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.StateWrites;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;

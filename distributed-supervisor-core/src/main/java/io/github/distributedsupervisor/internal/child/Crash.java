@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.ChildCallTimeoutException;
-import io.github.distributedsupervisor.ChildInvocationException;
-import io.github.distributedsupervisor.SupervisorException;
 import io.github.distributedsupervisor.internal.support.LogText;
 
 /** What kind of exception has ended an instance. */
@@ -36,7 +36,8 @@ public enum Crash {
         }
         Throwable cause = FailureText.unwrapped(failure);
         if (cause instanceof ChildInvocationException || cause instanceof ChildCallTimeoutException) {
-            return LogText.of(", because a call failed: " + FailureText.messageOf(cause) + FailureText.adviceOnWrapper(cause));
+            return LogText.of(
+                    ", because a call failed: " + FailureText.messageOf(cause) + FailureText.adviceOnWrapper(cause));
         }
         return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
                 ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.StateWrites;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the method that a message names. Streams and calls that can be cancelled need more than the call itself. */

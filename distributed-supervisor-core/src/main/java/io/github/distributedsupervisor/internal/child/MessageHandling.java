@@ -1,10 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -14,6 +9,11 @@ import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;

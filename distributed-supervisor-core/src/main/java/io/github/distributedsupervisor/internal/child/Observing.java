@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import io.github.distributedsupervisor.spi.MessageObserver.Handling;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.KeyedRequest;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.ValueHash;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.calls.Rejection;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.Receipts;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Instant;

@@ -6,18 +6,18 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.decisions.DeclarationRules;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.declarations.DeclarationPolls;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +61,7 @@ record ChildUpdater(
     }
 
     private DeclarationRules askNodes(String name) {
-        DeclarationWatch watch = parts.node().declarations;
+        DeclarationWatch watch = parts.node().declarations();
         DeclarationPolls.Result poll = DefaultSupervisor.join(coordinators.untilClosed(watch.polls.poll()));
         List<String> earlier = parts.directory().nodes().stream()
                 .filter(node -> poll.earlierVersions().contains(node.id()))

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.client;
 
-import io.github.distributedsupervisor.internal.node.NodeRuntime;
 import io.github.distributedsupervisor.ChildId;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildRef;
@@ -14,7 +13,6 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
@@ -26,16 +24,17 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -56,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the public API: checks arguments, delegates to the other classes, and converts their replies into results
  * and exceptions.
  */
-final class DefaultSupervisor implements DistributedSupervisor {
+public final class DefaultSupervisor implements DistributedSupervisor {
 
     private final String name;
     private final Parts parts;
@@ -69,8 +68,8 @@ final class DefaultSupervisor implements DistributedSupervisor {
     private volatile @Nullable Thread creator = Thread.currentThread();
 
     /** The objects that the supervisor delegates to. */
-    record Parts(
-            NodeRuntime node,
+    public record Parts(
+            LocalNode node,
             NodeDirectory directory,
             Records records,
             ChildHost host,
@@ -84,7 +83,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
             @Nullable FlightRecorder recorder,
             ThreadPools threads) {}
 
-    DefaultSupervisor(String name, Parts parts, Settings settings) {
+    public DefaultSupervisor(String name, Parts parts, Settings settings) {
         this.name = name;
         this.parts = parts;
         this.settings = settings;
@@ -104,7 +103,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
         this.operations = new DefaultOperations(parts, descriptions, coordinators, settings);
-        parts.node().declarations.sendsUpdatesBy(request -> coordinators.ask(request, settings.startTimeout()));
+        parts.node().declarations().sendsUpdatesBy(request -> coordinators.ask(request, settings.startTimeout()));
     }
 
     @Override
@@ -169,7 +168,7 @@ final class DefaultSupervisor implements DistributedSupervisor {
      * Asks the coordinator to start a child that is asleep or that starts with its first message. NONE means that there
      * is no such child.
      */
-    CompletableFuture<NodeReply> wake(String child, boolean creates) {
+    public CompletableFuture<NodeReply> wake(String child, boolean creates) {
         return coordinators.ask(
                 new ChildRequest.Wake(child, creates ? parts.types().onDemand(child) : null), settings.startTimeout());
     }

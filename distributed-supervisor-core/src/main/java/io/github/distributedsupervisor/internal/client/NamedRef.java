@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.client;
 
 import io.github.distributedsupervisor.ChildRef;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.TypedChild;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.internal.client;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

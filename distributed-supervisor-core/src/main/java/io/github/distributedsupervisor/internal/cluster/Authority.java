@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Standing;
@@ -14,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this node may run children, and whether it may take over those of lost nodes. A node runs children
- * while it holds a {@link Lease}. Each mode of a cluster has its own implementation, which is chosen once: {@link
- * NoQuorum}, {@link QuorumGuard}, and one that asks a database. Hosts and coordinators use it through its three
+ * while it holds a {@link Lease}. Each mode of a cluster has its own implementation, which is chosen once: {@code
+ * NoQuorum}, {@code QuorumGuard}, and one that asks a database. Hosts and coordinators use it through its three
  * interfaces; this class adds what the {@link NodeDirectory} tells it. Any thread.
  */
 public abstract class Authority implements LeaseAuthority, TakeoverAuthority, AuthorityStatus {
 
-    static final long FORGET_DEPARTURES_MILLIS = 3_600_000;
+    public static final long FORGET_DEPARTURES_MILLIS = 3_600_000;
 
     protected final ClusterTime time;
     protected final Clearance clearance;
@@ -32,11 +31,6 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
         this.time = time;
         this.lease = lease;
         this.clearance = new Clearance(time);
-    }
-
-    /** The authority of a cluster without a database. */
-    public static Authority of(Quorum quorum, ClusterTime time, Lease lease) {
-        return quorum.isOn() ? new QuorumGuard(quorum, time, lease) : new NoQuorum(time, lease);
     }
 
     /** How long a node may still run children after its lease was last confirmed: the lease and a margin. */
@@ -95,7 +89,7 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
     }
 
     /** By how much the next lease request of another node is late; 0 when it is not, or when there never was one. */
-    long overdueMillis(String node) {
+    public long overdueMillis(String node) {
         return Math.max(0, time.millis() - heardMillis(node) - promiseMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
     }
 
@@ -129,13 +123,13 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
     public void noneAt(String member) {}
 
     /** Takes the lease of another node into account, which can be longer during a rolling restart. */
-    void waitsForLeasesOf(Duration length) {}
+    public void waitsForLeasesOf(Duration length) {}
 
     /** Called when a node has shut down gracefully, so that it runs no children. */
     public void left(String node, long stamp) {}
 
     /** Updates the other nodes that take part, by their addresses. */
-    void seesPeers(Map<String, MergingSide.Peer> peers) {}
+    public void seesPeers(Map<String, MergingSide.Peer> peers) {}
 
     /** Called when this node is about to join another cluster. {@link #moved} follows. */
     public void mergeBegins() {}

@@ -67,15 +67,15 @@ public final class LeaseKeeper {
             Runnable reconcile,
             Runnable handOffDurable) {}
 
-    /** @param thread used only by this class and the relay */
-    public LeaseKeeper(NodeContext context, LeaseRelay relay, Children children, Timer thread) {
+    /** @param thread used only by this class and its policy */
+    public LeaseKeeper(NodeContext context, Children children, Timer thread) {
         this.lease = context.guard().lease();
         this.time = lease.time();
         this.periodMillis = Math.max(1, lease.length().toMillis() / ROUNDS_PER_LEASE);
         this.onLost = children.stop();
         this.onHeld = children.letRun();
         this.thread = thread;
-        this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, relay, children));
+        this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, thread, children));
         this.gracePeriod = new GracePeriod(policy.patienceMillis());
     }
 

@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gets the lease of this node in the way of one mode. {@link LeaseKeeper} says when. On its thread, unless noted. */
@@ -19,7 +20,7 @@ public abstract class LeasePolicy {
     protected final Lease lease;
 
     /** The dependencies of a policy. */
-    public record Parts(NodeContext context, LeaseKeeper keeper, LeaseRelay relay, LeaseKeeper.Children children) {}
+    public record Parts(NodeContext context, LeaseKeeper keeper, Timer thread, LeaseKeeper.Children children) {}
 
     protected LeasePolicy(Parts parts) {
         this.context = parts.context();
@@ -83,6 +84,16 @@ public abstract class LeasePolicy {
     /** Any thread. */
     protected void close() {}
 
+    /** Handles the request of a node that asks for its lease through this one. Without a relay, it asks directly. Any thread. */
+    public void relay(NodeRequest.MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
+        replyTo.accept(NodeReply.RETRY);
+    }
+
+    /** Answers a relay with OK if this node confirms all leases in the bulletin. Any thread. */
+    public NodeReply confirm(NodeRequest.MembershipRequest.Bulletin bulletin) {
+        return NodeReply.NONE;
+    }
+
     /** Asks a node once. The action gets the answer or the failure, on any thread. */
     @SuppressWarnings("FutureReturnValueIgnored") // the next round asks again
     protected final void askForLease(
@@ -99,11 +110,5 @@ public abstract class LeasePolicy {
             directory.learn(other);
         }
         return other;
-    }
-
-    /** A node that has left must not confirm a lease, and this answer may be the first to say that it has left. */
-    boolean confirms(@Nullable NodeReply reply) {
-        Announcement other = learn(reply);
-        return other != null && other.state() != NodeState.ABSENT;
     }
 }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
  * its own partitions, so a merge is complete when all nodes of the side have finished. A node keeps its address, gets a
  * new id when it joins, and announces a new version when it has finished. Not thread-safe.
  */
-final class MergingSide {
+public final class MergingSide {
 
     /** A node that has left so shortly before the merge of this one may only have been faster. */
-    static final long AHEAD_MILLIS = 2_000;
+    public static final long AHEAD_MILLIS = 2_000;
     /** A node that has not arrived so long after the merge of this one has died, or is cut off again. */
-    static final long ARRIVAL_MILLIS = 10_000;
+    public static final long ARRIVAL_MILLIS = 10_000;
 
     /** The other nodes by address, with those that have just left. */
     private final Map<String, Sighting> recent = new HashMap<>();
@@ -24,12 +24,12 @@ final class MergingSide {
     private boolean merging;
 
     /** Another node, and the version of its announcement. */
-    record Peer(String id, long version) {}
+    public record Peer(String id, long version) {}
 
     private record Sighting(Peer peer, long millis) {}
 
     /** Updates the other nodes, by their addresses. */
-    void sees(Map<String, Peer> peers, long now) {
+    public void sees(Map<String, Peer> peers, long now) {
         noteRecent(now);
         present = peers;
         if (!merging) {
@@ -48,31 +48,31 @@ final class MergingSide {
         return !now.id().equals(before.id()) && now.version() == before.version();
     }
 
-    void mergeBegins(long now) {
+    public void mergeBegins(long now) {
         merging = true;
         noteRecent(now);
         recent.forEach(awaited::putIfAbsent);
     }
 
     /** Called when this node has brought its own records. */
-    void mergeEnds(long now) {
+    public void mergeEnds(long now) {
         merging = false;
         awaited.replaceAll((address, old) -> new Sighting(old.peer(), now));
     }
 
     /** Called when other nodes have confirmed the lease. They are a quorum without this side, and need not wait for it. */
-    void confirmed() {
+    public void confirmed() {
         if (!merging) {
             awaited.clear();
         }
     }
 
     /** Names the nodes whose records are on their way. */
-    String describeAwaited() {
+    public String describeAwaited() {
         return merging ? "this node" : String.join(", ", awaited.keySet());
     }
 
-    boolean isUnderWay() {
+    public boolean isUnderWay() {
         return merging || !awaited.isEmpty();
     }
 }

@@ -11,10 +11,10 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
-import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ public class NodeDirectory {
     }
 
     /** Notes whether a majority had the same {@link #roster} as this one in its last lease round. */
-    void majorityAgrees(boolean agree) {
+    public void majorityAgrees(boolean agree) {
         majorityAgrees = agree;
     }
 
@@ -415,7 +415,7 @@ public class NodeDirectory {
 
     /** Null unless this node takes part and all members have said whether they do. */
     @Nullable
-    Roster roster() {
+    public Roster roster() {
         return known.roster();
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  *
  * @param nodes the ids, in the same order on all nodes
  */
-record Roster(List<String> nodes, UUID digest) {
+public record Roster(List<String> nodes, UUID digest) {
 
     private static final int RADIX = 32;
 
@@ -35,12 +35,12 @@ record Roster(List<String> nodes, UUID digest) {
     }
 
     /** The node that relays the lease requests of the others. */
-    String relay() {
+    public String relay() {
         return nodes.get(0);
     }
 
     /** Writes some of the nodes as a text with one bit for each node. Leaves out unknown nodes. */
-    String encode(Set<String> some) {
+    public String encode(Set<String> some) {
         BigInteger bits = BigInteger.ZERO;
         for (int i = 0; i < nodes.size(); i++) {
             bits = some.contains(nodes.get(i)) ? bits.setBit(i) : bits;
@@ -49,7 +49,7 @@ record Roster(List<String> nodes, UUID digest) {
     }
 
     /** Reads the nodes of {@link #encode}, except for the given one. */
-    List<String> decode(String text, String except) {
+    public List<String> decode(String text, String except) {
         BigInteger bits = new BigInteger(text, RADIX);
         return IntStream.range(0, nodes.size())
                 .filter(bits::testBit)

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.codec;
 import io.github.distributedsupervisor.internal.codec.Worker.Written;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.support.ValueFormat;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class GraphCodec implements Copies {
     /** Stands for this codec. Fory's own bytes begin with a small number, and simple values with 0xF0 to 0xF5. */
     static final byte MARK = (byte) 0xF7;
 
-    static final byte FORMAT = Announcement.FORMAT;
+    static final byte FORMAT = ValueFormat.NEWEST;
 
     private static final ValueRules UNREPORTED = new ValueRules(false, SizeLimits.NONE, (type, why) -> {});
     private static final int KEPT_WORKERS = 32;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.codec.Classes.Plan;
 import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

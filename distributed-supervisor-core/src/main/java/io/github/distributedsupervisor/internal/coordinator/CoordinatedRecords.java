@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.Records;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
-import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -12,15 +12,15 @@ import java.util.function.Consumer;
  * Handles requests about leases and the states of nodes, on the thread that receives them. Other nodes cannot continue
  * without the answers, so nothing may delay them, not even a control thread that hangs.
  */
-public record MembershipRequestHandler(NodeDirectory directory, Authority guard, LeaseRelay relay) {
+public record MembershipRequestHandler(NodeDirectory directory, Authority guard, LeasePolicy policy) {
 
     void handle(MembershipRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof MembershipRequest.AskLease lease) {
             replyTo.accept(confirmLease(lease.sender()));
         } else if (request instanceof MembershipRequest.RelayLease lease) {
-            relay.relay(lease, replyTo);
+            policy.relay(lease, replyTo);
         } else if (request instanceof MembershipRequest.Bulletin bulletin) {
-            replyTo.accept(relay.confirm(bulletin));
+            replyTo.accept(policy.confirm(bulletin));
         } else if (request instanceof MembershipRequest.Announce announce) {
             directory.learn(announce.sender());
             replyTo.accept(NodeReply.announced(directory.own()));

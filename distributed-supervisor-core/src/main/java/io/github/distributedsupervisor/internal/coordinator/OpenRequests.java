@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.support.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

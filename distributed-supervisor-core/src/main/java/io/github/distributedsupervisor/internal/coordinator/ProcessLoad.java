@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

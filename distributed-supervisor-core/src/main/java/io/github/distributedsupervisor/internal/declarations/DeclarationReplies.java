@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.declarations;
 
 import io.github.distributedsupervisor.internal.decisions.Declarations;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.SpecFormat;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

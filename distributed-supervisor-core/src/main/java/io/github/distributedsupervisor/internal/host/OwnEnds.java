@@ -6,13 +6,13 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +71,7 @@ record OwnEnds(ChildHost host, CrashRestarts restarts, ConfirmedChanges confirme
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = host.find(process.name());
         if (child != null && child.isCurrent(process) && !child.leaving()) {
-            LOG.warn(
-                    "child '{}' crashed{}",
-                    child.name,
-                    process.crash().advice(thrown),
-                    LogText.of(thrown));
+            LOG.warn("child '{}' crashed{}", child.name, process.crash().advice(thrown), LogText.of(thrown));
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
     }

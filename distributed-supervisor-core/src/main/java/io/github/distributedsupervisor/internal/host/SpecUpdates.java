@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

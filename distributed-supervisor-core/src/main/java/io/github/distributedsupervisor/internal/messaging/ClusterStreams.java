@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.messaging;
 
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.Timer;

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
-import io.github.distributedsupervisor.internal.cluster.LeaseRelay;
 import io.github.distributedsupervisor.internal.cluster.LostNodes;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -34,13 +33,13 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.DurableHandOffs;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -116,23 +115,7 @@ public class NodeParts {
         OperatorRequests operators = new OperatorRequests(context, host, records, coordinator);
         this.queries = new ChildQueries(context, host, types, differences);
         this.leaseThread = threads.ownThread("lease");
-        LeaseRelay relay = new LeaseRelay(context, leaseThread);
-        this.requests = new RequestHandler(
-                host,
-                new ChildRequestHandler(
-                        host,
-                        coordinator,
-                        claims,
-                        moves,
-                        operators,
-                        unsaved,
-                        drainAsAsked,
-                        undrainAsAsked,
-                        guard,
-                        open),
-                new MembershipRequestHandler(directory, guard, relay),
-                new AuditRequestHandler(assignments, queries, checks),
-                queries);
+
         Runnable stopChildren = () -> {
             threads.control().execute(() -> {
                 checks.names(host.records().stream().map(ChildRecord::name).toList(), 0);
@@ -149,7 +132,6 @@ public class NodeParts {
         DurableHandOffs durable = new DurableHandOffs(directory, host);
         this.keeper = new LeaseKeeper(
                 context,
-                relay,
                 new LeaseKeeper.Children(
                         stopChildren,
                         letChildrenRun,
@@ -158,6 +140,22 @@ public class NodeParts {
                         checks::all,
                         () -> threads.control().execute(durable::handOff)),
                 leaseThread);
+        this.requests = new RequestHandler(
+                host,
+                new ChildRequestHandler(
+                        host,
+                        coordinator,
+                        claims,
+                        moves,
+                        operators,
+                        unsaved,
+                        drainAsAsked,
+                        undrainAsAsked,
+                        guard,
+                        open),
+                new MembershipRequestHandler(directory, guard, keeper.policy),
+                new AuditRequestHandler(assignments, queries, checks),
+                queries);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
         if (context.records() instanceof SwitchedRecords switched) {
             switched.rows()

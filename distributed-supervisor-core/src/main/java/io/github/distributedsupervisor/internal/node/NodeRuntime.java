@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -15,12 +16,12 @@ import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -47,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Attaches, joins, drains and closes this node, and waits for each of these steps. */
-final class NodeRuntime {
+final class NodeRuntime implements LocalNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
     /** Longer than all time limits of a node's start together. */
@@ -74,7 +75,7 @@ final class NodeRuntime {
     private final ChildHost host;
     private final NodeParts node;
     final HostList hostList;
-    final DeclarationWatch declarations;
+    private final DeclarationWatch declarations;
     private final Executor changes;
     private final @Nullable RecordConversion conversion;
     private final AtomicBoolean joined = new AtomicBoolean();
@@ -142,11 +143,13 @@ final class NodeRuntime {
         return declarations.seeSleeping(records);
     }
 
-    boolean hasJoined() {
+    @Override
+    public boolean hasJoined() {
         return joined.get();
     }
 
-    int unconvertedRecords() {
+    @Override
+    public int unconvertedRecords() {
         return conversion == null ? 0 : conversion.left();
     }
 
@@ -156,17 +159,20 @@ final class NodeRuntime {
     }
 
     /** Answers a request that this node sends to itself. */
-    void control(NodeRequest request, Consumer<NodeReply> replyTo) {
+    @Override
+    public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
         node.requests.control(request, replyTo);
     }
 
     /** Whether this node runs the child, and no other node can have taken it over. */
-    boolean runs(String child) {
+    @Override
+    public boolean runs(String child) {
         return context.leases().holds() && host.hosts(child);
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
-    void join() {
+    @Override
+    public void join() {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
         }
@@ -205,7 +211,8 @@ final class NodeRuntime {
     }
 
     /** Moves the children away as soon as another node is ready, and saves their states until then. Does not wait. */
-    void beginShutdown() {
+    @Override
+    public void beginShutdown() {
         if (joined.get() && !closed.get() && shutdownBegun.compareAndSet(false, true)) {
             inBackground(this::leaveEarly);
             context.threads().control().after(FIRST_SAVE_MILLIS, this::saveAndLookAgain);
@@ -256,7 +263,8 @@ final class NodeRuntime {
     }
 
     /** Whether this node has handed off its children for good, and only sends messages. */
-    boolean hasLeft() {
+    @Override
+    public boolean hasLeft() {
         return drained && directory.state() == NodeState.ABSENT;
     }
 
@@ -266,7 +274,8 @@ final class NodeRuntime {
     }
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
-    synchronized boolean drain(Duration timeout) {
+    @Override
+    public synchronized boolean drain(Duration timeout) {
         boolean emptied = leave(timeout, true, "drain");
         declarations.end();
         node.keeper.policy.retire(false);
@@ -336,7 +345,8 @@ final class NodeRuntime {
     }
 
     /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
-    int acceptLostNodes() {
+    @Override
+    public int acceptLostNodes() {
         int lost = context.status().acceptLosses();
         LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
         directory.exchange();
@@ -358,20 +368,24 @@ final class NodeRuntime {
     }
 
     /** Describes this node for operators. */
-    NodeReport report() {
+    @Override
+    public NodeReport report() {
         return node.queries.report(drained, context.records().storeReport());
     }
 
-    Optional<NodeRole> role() {
+    @Override
+    public Optional<NodeRole> role() {
         return context.status().role();
     }
 
-    LeaseKeeper keeper() {
+    @Override
+    public LeaseKeeper keeper() {
         return node.keeper;
     }
 
     /** Counts the inconsistencies that lasted for several sweeps. */
-    AuditReport audit() {
+    @Override
+    public AuditReport audit() {
         return new AuditReport(
                 node.auditor.count(Audit.Finding.MISSING),
                 node.auditor.count(Audit.Finding.DUPLICATE),
@@ -449,12 +463,14 @@ final class NodeRuntime {
     /**
      * False while a busy child is still here. When the Hazelcast member has ended, the others take such a child over.
      */
-    boolean hasNothingToHandOff() {
+    @Override
+    public boolean hasNothingToHandOff() {
         return host.count() == 0 || !context.leases().memberRuns();
     }
 
     /** Moves all children to other nodes and stops everything except the threads. False when it was closed already. */
-    synchronized boolean close(BooleanSupplier castsAreUnsent) {
+    @Override
+    public synchronized boolean close(BooleanSupplier castsAreUnsent) {
         if (closed.get()) {
             return false;
         }
@@ -483,5 +499,10 @@ final class NodeRuntime {
             Thread.currentThread().interrupt();
         }
         return true;
+    }
+
+    @Override
+    public DeclarationWatch declarations() {
+        return declarations;
     }
 }

@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LockFiles;
 import io.github.distributedsupervisor.internal.group.Successors;
+import io.github.distributedsupervisor.internal.quorum.NoQuorum;
+import io.github.distributedsupervisor.internal.quorum.QuorumGuard;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
@@ -41,7 +43,10 @@ record Ownership(Authority guard, Records records) {
         if (!(plan.store() instanceof ClusterDatabase database)) {
             StoreSync sync = plan.store() == null ? null : new StoreSync(map, setupOf.apply(plan.store()));
             return new Ownership(
-                    Authority.of(settings.quorum(), time, lease), new MapRecords(map, sync, threads.control()));
+                    settings.quorum().isOn()
+                            ? new QuorumGuard(settings.quorum(), time, lease)
+                            : new NoQuorum(time, lease),
+                    new MapRecords(map, sync, threads.control()));
         }
         String id = GroupSetup.newId(NodeIdentity.addressOf(map.localMember()));
         StoreSync.Setup store = setupOf.apply(database.fencedFor(id));

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -13,6 +12,7 @@ import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.protocol;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.support.ValueFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public record Announcement(
         boolean readsBatches) {
 
     /** The newest format of values that this version reads. */
-    public static final int FORMAT = 7;
+    public static final int FORMAT = ValueFormat.NEWEST;
 
     /** Without a standing and without batches. */
     public Announcement(

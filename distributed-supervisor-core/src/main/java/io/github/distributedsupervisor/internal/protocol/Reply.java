@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.protocol;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.internal.calls.ExceptionReader;
 import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.Thrown;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /** The reply of a child's node to a message. */

@@ -6,8 +6,8 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.FailureText;
 
 /** Gives a subscriber one type of exception for all that a later subscription may get past. */
 final class OpeningFailures {

@@ -1,10 +1,7 @@
 package io.github.distributedsupervisor.internal.support;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
-import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.calls.Thrown;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

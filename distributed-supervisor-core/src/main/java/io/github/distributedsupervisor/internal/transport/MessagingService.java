@@ -1,17 +1,17 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
 import io.github.distributedsupervisor.internal.batching.Inboxes;
-import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

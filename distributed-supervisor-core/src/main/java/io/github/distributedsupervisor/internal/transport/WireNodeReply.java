@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
-import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.Announcement;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import static java.util.Objects.requireNonNull;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
-import io.github.distributedsupervisor.internal.records.SpecFormat;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Kind;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.records.SpecFormat;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

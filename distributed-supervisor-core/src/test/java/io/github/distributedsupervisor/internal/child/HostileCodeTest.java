@@ -1,8 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Payload;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +8,9 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.quorum.NoQuorum;
+import io.github.distributedsupervisor.internal.quorum.QuorumGuardTest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.time.Duration;

@@ -58,7 +58,7 @@ class ForyMessageCodecTest {
     private static final String INTERNAL = "io.github.distributedsupervisor.internal";
 
     private final ForyMessageCodec codec =
-            new ForyMessageCodec(getClass().getClassLoader(), Set.of(INTERNAL + ".transport", INTERNAL + ".child"));
+            new ForyMessageCodec(getClass().getClassLoader(), Set.of(INTERNAL + ".codec", INTERNAL + ".protocol"));
 
     enum Color {
         RED,

@@ -3,9 +3,9 @@ package io.github.distributedsupervisor.internal.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.support.Threads;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;

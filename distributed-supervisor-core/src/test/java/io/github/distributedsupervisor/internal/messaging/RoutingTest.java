@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.messaging.HandDrivenNetwork.Sent;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

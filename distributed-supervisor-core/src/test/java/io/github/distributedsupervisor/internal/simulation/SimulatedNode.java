@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.RestartBackOff;
-import io.github.distributedsupervisor.internal.node.NodeParts;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
@@ -15,7 +14,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
-import io.github.distributedsupervisor.internal.cluster.WeakGuard;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.database.GroupSetup;
@@ -25,6 +23,9 @@ import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.DueRuns;
+import io.github.distributedsupervisor.internal.node.NodeParts;
+import io.github.distributedsupervisor.internal.quorum.NoQuorum;
+import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -249,7 +250,7 @@ final class SimulatedNode {
     private Authority newAuthority(StoreSync sync, @Nullable SwitchedRecords rows) {
         Lease own = new Lease(lease, clock, () -> !over);
         return switch (simulation.mode) {
-            case NO_QUORUM -> Authority.of(Quorum.off(), time, own);
+            case NO_QUORUM -> new NoQuorum(time, own);
             case MAJORITY -> new WeakGuard(Quorum.majority(), lease, time, () -> !over, simulation::uses);
             case DATABASE, ROWS -> {
                 GroupRules rules = new WeakRules(simulation);

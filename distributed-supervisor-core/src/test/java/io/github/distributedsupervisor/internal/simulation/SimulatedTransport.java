@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import com.hazelcast.cluster.Address;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,5 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.Announcement;
-import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.Hazelcast;
@@ -20,11 +17,14 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.ExceptionReader;
 import io.github.distributedsupervisor.internal.calls.Thrown;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.child.PlainCodec;
-import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.io.FileNotFoundException;

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.transport;
 
-import io.github.distributedsupervisor.internal.protocol.Announcement;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.internal.nio.BufferObjectDataOutput;
@@ -14,11 +12,13 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.protocol.Announcement;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

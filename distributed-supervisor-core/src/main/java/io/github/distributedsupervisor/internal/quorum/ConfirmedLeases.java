@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.HashMap;

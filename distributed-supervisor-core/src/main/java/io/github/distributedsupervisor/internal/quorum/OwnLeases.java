@@ -1,6 +1,7 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import com.hazelcast.cluster.Address;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.transport.RemovedException;
@@ -12,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Renews the lease without a quorum: this node grants it to itself, unless another node says that it was removed from
  * the cluster. This can happen in a long pause, which the process cannot notice by itself.
  */
-final class OwnLeases extends LeasePolicy {
+final class OwnLeases extends PeerLeases {
 
     private final QuorumGuard guard;
-    private final LeaseRelay relay;
+
     private final FormerPeers formerPeers;
     private volatile long refusedAtNanos;
     private volatile boolean refused;
@@ -23,7 +24,7 @@ final class OwnLeases extends LeasePolicy {
     OwnLeases(Parts parts, QuorumGuard guard) {
         super(parts);
         this.guard = guard;
-        this.relay = parts.relay();
+
         this.formerPeers = new FormerPeers(context.transport());
     }
 

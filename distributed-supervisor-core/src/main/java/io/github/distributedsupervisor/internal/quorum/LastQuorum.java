@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -1,6 +1,9 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -8,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Lets each node decide by itself, so that each side of a split runs all children. It still counts the nodes and
  * confirms their leases, because some of them may need a quorum during a rolling restart that changes the setting.
  */
-class NoQuorum extends QuorumGuard {
+public class NoQuorum extends QuorumGuard {
 
     private static final long LATE_NEWS_MILLIS = 50;
 
-    NoQuorum(ClusterTime time, Lease lease) {
+    public NoQuorum(ClusterTime time, Lease lease) {
         super(Quorum.off(), time, lease);
     }
 

@@ -1,6 +1,11 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
+import io.github.distributedsupervisor.internal.cluster.MergingSide;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
@@ -24,7 +29,7 @@ public class QuorumGuard extends Authority {
     private final ConfirmedLeases leases;
     private final MergingSide side = new MergingSide();
 
-    QuorumGuard(Quorum quorum, ClusterTime time, Lease lease) {
+    public QuorumGuard(Quorum quorum, ClusterTime time, Lease lease) {
         super(time, lease);
         this.quorum = quorum;
         this.census = new Census(time);
@@ -74,7 +79,7 @@ public class QuorumGuard extends Authority {
     }
 
     @Override
-    synchronized void waitsForLeasesOf(Duration length) {
+    public synchronized void waitsForLeasesOf(Duration length) {
         leases.waitsForLeasesOf(length);
     }
 
@@ -146,7 +151,7 @@ public class QuorumGuard extends Authority {
     }
 
     @Override
-    synchronized void seesPeers(Map<String, MergingSide.Peer> peers) {
+    public synchronized void seesPeers(Map<String, MergingSide.Peer> peers) {
         side.sees(peers, time.millis());
     }
 

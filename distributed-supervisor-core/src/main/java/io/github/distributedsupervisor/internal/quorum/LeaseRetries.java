@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.List;

@@ -1,6 +1,8 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.simulation.Mitigation;
 import java.time.Duration;
@@ -75,7 +77,7 @@ public final class WeakGuard extends QuorumGuard {
     }
 
     @Override
-    synchronized void waitsForLeasesOf(Duration length) {
+    public synchronized void waitsForLeasesOf(Duration length) {
         if (uses.test(Mitigation.LONGEST_LEASE)) {
             super.waitsForLeasesOf(length);
         }

@@ -1,5 +1,6 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import java.util.List;
@@ -9,10 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Renews the lease when a quorum of nodes has confirmed it. */
-final class QuorumLeases extends LeasePolicy {
+final class QuorumLeases extends PeerLeases {
 
     private final QuorumGuard guard;
-    private final LeaseRelay relay;
+
     private final LeaseRetries retries;
     private Set<String> lastConfirmedBy = Set.of();
 
@@ -31,7 +32,7 @@ final class QuorumLeases extends LeasePolicy {
     QuorumLeases(Parts parts, QuorumGuard guard) {
         super(parts);
         this.guard = guard;
-        this.relay = parts.relay();
+
         this.retries = new LeaseRetries(context.settings());
     }
 

@@ -1,11 +1,16 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.Roster;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The relay decides nothing. Each node confirms a lease by the same rules as when it is asked directly, and only if
  * its {@link Roster} equals that of the sender. After any change or failure, a node asks the others directly.
  */
-public final class LeaseRelay {
+final class LeaseRelay {
 
     private final NodeDirectory directory;
     private final Transport transport;
@@ -48,7 +53,7 @@ public final class LeaseRelay {
     private record Waiting(UUID digest, Consumer<NodeReply> replyTo) {}
 
     /** @param thread the thread of the {@link LeaseKeeper} */
-    public LeaseRelay(NodeContext context, Timer thread) {
+    LeaseRelay(NodeContext context, Timer thread) {
         this.directory = context.directory();
         this.transport = context.transport();
         this.guard = context.guard();
@@ -106,7 +111,7 @@ public final class LeaseRelay {
     }
 
     /** Keeps the request of a node for the next bulletin. Any thread. */
-    public void relay(MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
+    void relay(MembershipRequest.RelayLease request, Consumer<NodeReply> replyTo) {
         Announcement sender = request.sender();
         if (!directory.isMember(sender.node())) {
             replyTo.accept(NodeReply.RETRY);
@@ -177,7 +182,7 @@ public final class LeaseRelay {
     }
 
     /** Answers a bulletin with OK if this node confirms all leases in it. Any thread. */
-    public NodeReply confirm(MembershipRequest.Bulletin bulletin) {
+    NodeReply confirm(MembershipRequest.Bulletin bulletin) {
         Roster roster = directory.roster();
         if (roster == null || !roster.digest().equals(bulletin.digest())) {
             return NodeReply.NONE;

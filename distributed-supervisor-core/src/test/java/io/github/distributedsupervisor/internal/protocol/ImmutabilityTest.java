@@ -1,6 +1,5 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.protocol;
 
-import io.github.distributedsupervisor.internal.protocol.Immutability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import com.hazelcast.cluster.Address;
 import io.github.distributedsupervisor.internal.transport.Transport;

@@ -1,8 +1,11 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.internal.cluster.ClusterTime;
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -12,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class QuorumGuardTest {
+public class QuorumGuardTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
 
@@ -20,11 +23,11 @@ class QuorumGuardTest {
     private final QuorumGuard guard =
             new QuorumGuard(Quorum.majority(), new ClusterTime(clocks), new Lease(LEASE, clocks, () -> true));
 
-    static final class Clocks implements Time {
+    public static final class Clocks implements Time {
         private long nanos = -5_000_000_000L;
         private long epochMillis = 1_000_000;
 
-        void pass(long millis) {
+        public void pass(long millis) {
             nanos += millis * 1_000_000;
             epochMillis += millis;
         }

@@ -1,5 +1,7 @@
-package io.github.distributedsupervisor.internal.cluster;
+package io.github.distributedsupervisor.internal.quorum;
 
+import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.HashSet;
