@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
@@ -26,6 +25,7 @@ import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
@@ -39,7 +39,6 @@ import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -68,15 +67,6 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
 
     private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final Duration NEVER = Duration.ofDays(36_500);
-
-    private static final ChildHost.Limits LIMITS = new ChildHost.Limits(
-            DistributedSupervisorBuilder.DEFAULT_MAILBOX_CAPACITY,
-            SharedSpace.ENDLESS.limit(),
-            RestartBackOff.DEFAULT,
-            DistributedSupervisorBuilder.DEFAULT_SWEEP_INTERVAL,
-            DistributedSupervisorBuilder.DEFAULT_HANDOFF_TIMEOUT,
-            DistributedSupervisorBuilder.DEFAULT_DRAIN_TIMEOUT,
-            false);
 
     private final ChildSpec spec;
     private final ChildFactory factory;
@@ -118,14 +108,15 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
                 () -> true,
                 calls,
                 streams.invoker());
-        this.host = new Host(new ChildHost.Parts(
+        this.host = new Host(new HostParts(
                 this,
                 (node, request) -> CompletableFuture.completedFuture(null),
                 (claimed, mailbox) -> new ChildProcess(name(), claimed.incarnation(), mailbox, services, this),
+                new ProbedNode(),
                 new EventDispatcher(List.of(), Thread::new),
                 time,
                 time,
-                LIMITS));
+                ProbedNode.SETTINGS));
         ChildFactory times =
                 type.isAnnotationPresent(SupervisedChild.class) && !Modifier.isAbstract(type.getModifiers())
                         ? new ReflectiveChildFactory(type)
@@ -142,7 +133,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     /** Notes the failures of the child, and how it ended by itself. */
     private final class Host extends ChildHost {
 
-        Host(Parts parts) {
+        Host(HostParts parts) {
             super(parts);
         }
 
@@ -326,7 +317,7 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     private void pass(Duration duration) {
         thread.runAll();
         time.pass(duration, thread::runAll);
-        host.stops.passivateIdle();
+        host.stops().passivateIdle();
         thread.runAll();
         if (record.expiresAt() <= time.epochMillis()) {
             record = record.removed(null, time.epochMillis());
@@ -334,14 +325,14 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
     }
 
     void move() {
-        stop(StopReason.HANDOFF, () -> host.stops.release(name(), 0, "another", true, reply -> {}));
+        stop(StopReason.HANDOFF, () -> host.stops().release(name(), 0, "another", true, reply -> {}));
         if (record.live()) {
             claim(StartReason.HANDOFF);
         }
     }
 
     void terminate() {
-        stop(StopReason.TERMINATED, () -> host.stops.terminate(name(), null, 0, reply -> {}));
+        stop(StopReason.TERMINATED, () -> host.stops().terminate(name(), null, 0, reply -> {}));
     }
 
     private void stop(StopReason reason, Runnable stop) {

@@ -50,7 +50,7 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Run run) {
             coordinator.beginHere(run.name(), run.incarnation(), replyTo);
         } else if (request instanceof ChildRequest.Stop stop) {
-            host.terminate(stop.name(), stop.startId(), stop.incarnation(), replyTo);
+            host.stops().terminate(stop.name(), stop.startId(), stop.incarnation(), replyTo);
         } else if (request instanceof ChildRequest.Release release) {
             moves.releaseHere(release.name(), release.incarnation(), release.target(), replyTo);
         } else if (request instanceof ChildRequest.Claim claim) {

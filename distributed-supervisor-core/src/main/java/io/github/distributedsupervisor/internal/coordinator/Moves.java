@@ -205,10 +205,10 @@ public final class Moves {
 
     /** Hands off a child of this node for its coordinator, when it is its turn. */
     void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
-        host.handOffInTurn(name, replyTo, answer -> {
+        host.stops().queue.add(name, replyTo, answer -> {
             boolean leaves = context.directory().state() != NodeState.READY;
             if (context.leases().holds() && (leaves || context.records().whyNothingStarts() == null)) {
-                host.release(name, incarnation, target, leaves, answer);
+                host.stops().release(name, incarnation, target, leaves, answer);
             } else {
                 answer.accept(NodeReply.RETRY); // without a lease, the state could not be written
             }

@@ -171,7 +171,7 @@ public final class OperatorRequests {
         } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            host.release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
+            host.stops().release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
         }
     }
 
@@ -186,7 +186,7 @@ public final class OperatorRequests {
             if (target.equals(directory.self())) {
                 replyTo.accept(NodeReply.ok(child.record().incarnation()));
             } else {
-                host.release(child.name, 0, target, false, replyTo);
+                host.stops().release(child.name, 0, target, false, replyTo);
             }
         });
     }

@@ -169,7 +169,7 @@ public final class ReconcileLoop {
         atEachSweep.forEach(Runnable::run);
         if (context.leases().holds()) {
             context.records().checkStore();
-            context.threads().control().execute(parts.host()::passivateIdle);
+            context.threads().control().execute(parts.host().stops()::passivateIdle);
         }
     }
 

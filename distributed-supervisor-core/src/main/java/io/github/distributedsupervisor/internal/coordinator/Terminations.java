@@ -82,7 +82,7 @@ record Terminations(
         Consumer<NodeReply> notThere =
                 reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
         if (node.equals(context.directory().self())) {
-            host.terminate(record.name(), record.startId(), incarnation, notThere);
+            host.stops().terminate(record.name(), record.startId(), incarnation, notThere);
         } else {
             context.peers().ask(node, new ChildRequest.Stop(record.name(), record.startId(), incarnation), notThere);
         }

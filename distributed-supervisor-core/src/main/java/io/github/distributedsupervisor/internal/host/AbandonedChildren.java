@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,31 +14,16 @@ final class AbandonedChildren {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedChildren.class);
 
     private final ChildEvents events;
-    private final Executor control;
     private final LongAdder count = new LongAdder();
 
-    /** @param control runs actions on the control thread */
-    AbandonedChildren(ChildEvents events, Executor control) {
+    AbandonedChildren(ChildEvents events) {
         this.events = events;
-        this.control = control;
     }
 
     /** Reports a child once if it ignored its interruption when it was stopped. */
     void report(HostedChild child, Stopped stopped) {
         if (stopped.end() == Stopped.End.ABANDONED && child.abandon()) {
             report(child);
-        }
-    }
-
-    /**
-     * Runs an action when no thread runs the code of a stopped child any more. Until then the child must not start on
-     * another node. Control thread only.
-     */
-    void afterItsEnd(HostedChild child, Runnable then) {
-        if (child.abandoned()) {
-            child.process().whenIdle().whenCompleteAsync((idle, failure) -> then.run(), control);
-        } else {
-            then.run();
         }
     }
 

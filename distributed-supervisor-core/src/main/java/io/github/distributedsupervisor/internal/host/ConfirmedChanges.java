@@ -22,24 +22,19 @@ final class ConfirmedChanges {
     private final RecordChanges records;
     private final ControlThread threads;
     private final boolean insistsOnBackups;
-    private volatile Supplier<CompletableFuture<@Nullable Void>> confirmation =
-            () -> CompletableFuture.completedFuture(null);
+    private final Supplier<CompletableFuture<@Nullable Void>> confirmation;
 
-    ConfirmedChanges(ChildHost host, RecordChanges records, ControlThread threads, boolean insistsOnBackups) {
+    ConfirmedChanges(
+            ChildHost host,
+            RecordChanges records,
+            ControlThread threads,
+            boolean insistsOnBackups,
+            Supplier<CompletableFuture<@Nullable Void>> confirmation) {
+        this.confirmation = confirmation;
         this.host = host;
         this.records = records;
         this.threads = threads;
         this.insistsOnBackups = insistsOnBackups;
-    }
-
-    /** @param newConfirmation see {@link #confirmation} */
-    void confirmBy(Supplier<CompletableFuture<@Nullable Void>> newConfirmation) {
-        this.confirmation = newConfirmation;
-    }
-
-    /** See {@link ChildHost#confirmation}. */
-    CompletableFuture<@Nullable Void> confirmation() {
-        return confirmation.get();
     }
 
     /** Changes the record of a child. The future tells where the change is saved. Any thread. */
@@ -121,7 +116,8 @@ final class ConfirmedChanges {
             written.complete(where);
             return;
         }
-        confirmation()
+        confirmation
+                .get()
                 .whenCompleteAsync(
                         (confirmed, failure) -> {
                             if (failure == null) {

@@ -43,7 +43,7 @@ public final class DueRuns {
     private final long awakeMillis;
     private final TreeSet<Alarm> alarms =
             new TreeSet<>(Comparator.comparingLong(Alarm::at).thenComparing(alarm -> alarm.child().name));
-    private volatile Predicate<ChildRecord> announcing = record -> false;
+    private final Predicate<ChildRecord> announcing;
     private Timer.@Nullable Task timer;
     /** When the timer rings, by the monotonic clock. */
     private long timerAt;
@@ -51,16 +51,12 @@ public final class DueRuns {
     /** When the next run of a child is due, in epoch millis. */
     record Alarm(long at, HostedChild child) {}
 
-    DueRuns(ChildHost host, ControlThread threads, Time time, long sweepMillis) {
+    DueRuns(ChildHost host, ControlThread threads, Time time, long sweepMillis, Predicate<ChildRecord> announcing) {
+        this.announcing = announcing;
         this.host = host;
         this.threads = threads;
         this.time = time;
         this.awakeMillis = SWEEPS_AWAKE * sweepMillis;
-    }
-
-    /** Sets which children act only in their runs, and begin one only when their row says so. Any thread. */
-    public static void announceRunsOf(ChildHost host, Predicate<ChildRecord> children) {
-        host.dueRuns.announcing = children;
     }
 
     private boolean announces(HostedChild child) {

@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -62,6 +61,9 @@ public interface Host {
 
     ColdStart coldStart();
 
+    /** Takes the requests that make children leave. */
+    ChildStops stops();
+
     // ---- control thread
 
     /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
@@ -77,22 +79,10 @@ public interface Host {
     /** Changes the planned runs of a child. */
     void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise);
 
-    /** See {@link ChildStops#terminate}. */
-    void terminate(String name, @Nullable UUID start, long incarnation, Consumer<NodeReply> replyTo);
-
-    /** See {@link ChildStops#release}. */
-    void release(String name, long incarnation, @Nullable String target, boolean insist, Consumer<NodeReply> replyTo);
-
     /**
      * Gives a settled child another spec.
      *
      * @param target the node for its next instance, if it needs one; null when it cannot or must not run
      */
     void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo);
-
-    /** See {@link HandOffQueue#add}. */
-    void handOffInTurn(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff);
-
-    /** Puts children to sleep that have been idle for the time in their spec. */
-    void passivateIdle();
 }

@@ -17,9 +17,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child on this node, with all its restarts here. Its stage changes only through the methods of this class, which
- * throw an {@link IllegalStateException} in a wrong order. Changed only on the control thread; other threads may read
- * it.
+ * A child on this node, with all its restarts here. Only {@link ChildLife} changes its stage, and gets an
+ * {@link IllegalStateException} for a wrong order. Changed only on the control thread; other threads may read it.
  */
 public final class HostedChild {
 
@@ -34,7 +33,9 @@ public final class HostedChild {
         /** Waits for its restart. */
         BACKING_OFF,
         /** Is being stopped, moved or put to sleep. */
-        LEAVING
+        LEAVING,
+        /** Has left this node. A change of its record may still be in progress. */
+        GONE
     }
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
@@ -76,8 +77,6 @@ public final class HostedChild {
     private boolean toldLostState;
     /** Whether it ignored its interruption when it was stopped. */
     private volatile boolean abandoned;
-    /** Whether it has left this node. A change of its record may still be in progress. */
-    private boolean gone;
 
     // these lists are empty most of the time, and then take no memory
     private List<Consumer<NodeReply>> startWaiters = List.of();
@@ -108,7 +107,8 @@ public final class HostedChild {
 
     /** Whether it is being stopped, moved or put to sleep, or has left. */
     public boolean leaving() {
-        return stage == Stage.LEAVING;
+        Stage seen = stage;
+        return seen == Stage.LEAVING || seen == Stage.GONE;
     }
 
     /** Whether it ignored its interruption when it was stopped. */
@@ -117,7 +117,7 @@ public final class HostedChild {
     }
 
     boolean gone() {
-        return gone;
+        return is(Stage.GONE);
     }
 
     /** Its start is in the record, and it begins to handle messages. */
@@ -152,21 +152,23 @@ public final class HostedChild {
         move(Stage.STARTING, is(Stage.BACKING_OFF));
     }
 
-    /** It begins to leave this node, which is possible in every stage. */
+    /** It begins to leave this node, which is possible in every stage. One that is gone remains so. */
     void leaves() {
-        stage = Stage.LEAVING;
+        if (!gone()) {
+            stage = Stage.LEAVING;
+        }
     }
 
     /** It has ended by itself while it was being stopped. {@link #stays} returns what follows from that. */
     void endsWhileLeaving(Runnable follows) {
-        move(Stage.LEAVING, leaving());
+        move(Stage.LEAVING, is(Stage.LEAVING));
         missedEnd = follows;
     }
 
     /** Its stop was given up. Returns what follows from its own end in the meantime; null if it has not ended. */
     @Nullable
     Runnable stays() {
-        move(Stage.RUNNING, leaving());
+        move(Stage.RUNNING, is(Stage.LEAVING));
         Runnable missed = missedEnd;
         missedEnd = null;
         return missed;
@@ -174,8 +176,7 @@ public final class HostedChild {
 
     /** It is no longer on this node. */
     void hasLeft() {
-        leaves();
-        gone = true;
+        stage = Stage.GONE;
     }
 
     /** It has ignored its interruption. Returns true only the first time. */
@@ -216,7 +217,7 @@ public final class HostedChild {
     /** Sets the record after it was written. */
     void recorded(ChildRecord written, ChildCatalog catalog) {
         record = written;
-        if (!gone) { // otherwise this node would count it for ever
+        if (!gone()) { // otherwise this node would count it for ever
             catalog.hosts(written);
         }
     }

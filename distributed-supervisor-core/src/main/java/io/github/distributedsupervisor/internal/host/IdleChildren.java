@@ -2,8 +2,10 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.records.RecordChanges;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,21 +25,23 @@ public final class IdleChildren {
     private static final int COPIES = 5;
     private static final long LEAST_IDLE_MILLIS = 500;
 
-    private final ChildHost host;
+    private final Collection<HostedChild> maySleep;
     private final RecordChanges records;
+    private final Predicate<HostedChild> hasRunSoon;
     private boolean told;
     private volatile long room = Long.MAX_VALUE;
 
     private record Idle(HostedChild child, long millis) {}
 
-    IdleChildren(ChildHost host, RecordChanges records) {
-        this.host = host;
+    IdleChildren(Collection<HostedChild> maySleep, RecordChanges records, Predicate<HostedChild> hasRunSoon) {
+        this.maySleep = maySleep;
+        this.hasRunSoon = hasRunSoon;
         this.records = records;
     }
 
     /** Whether there is no room to wake many more children. Any thread. */
     public boolean isCrowded() {
-        return host.maySleep.size() > room;
+        return maySleep.size() > room;
     }
 
     List<HostedChild> find(long now) {
@@ -47,7 +51,7 @@ public final class IdleChildren {
         }
         List<Idle> early = new ArrayList<>();
         long bytes = 0;
-        for (HostedChild child : host.maySleep.values()) {
+        for (HostedChild child : maySleep) {
             long idleMillis = now - child.touchedMillis;
             if (idleMillis >= child.record().spec().passivateMillis() && hasNothingToDo(child)) {
                 sleepy.add(child);
@@ -91,6 +95,6 @@ public final class IdleChildren {
                 && !child.process().hasTimers()
                 && !child.process().delaysStop()
                 && !child.process().isSaving()
-                && !host.dueRuns.keepsAwake(child);
+                && !hasRunSoon.test(child);
     }
 }

@@ -11,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 public final class RecordRepair {
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final HostedChildren children;
+    private final ChildLife life;
+    private final RecordWriter writer;
 
-    public RecordRepair(NodeContext context, ChildHost host) {
+    RecordRepair(NodeContext context, HostedChildren children, ChildLife life, RecordWriter writer) {
         this.context = context;
-        this.host = host;
+        this.children = children;
+        this.life = life;
+        this.writer = writer;
     }
 
     /**
@@ -24,7 +28,7 @@ public final class RecordRepair {
      */
     public void handOff(ChildRecord record) {
         boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the store has a newer state
-        if (!putAway && host.renounce(record)) {
+        if (!putAway && children.renounce(record)) {
             context.records()
                     .compareAndSet(
                             record, record.released(null, null, context.time().epochMillis()));
@@ -36,7 +40,7 @@ public final class RecordRepair {
         if (asksRow(name)) {
             return;
         }
-        HostedChild child = host.find(name);
+        HostedChild child = children.find(name);
         if (child == null || !child.settled() || child.record().incarnation() != incarnation) {
             return;
         }
@@ -57,14 +61,14 @@ public final class RecordRepair {
         if (record != null && record.incarnation() >= child.record().incarnation()) {
             if (record.incarnation() > child.record().incarnation()
                     || !record.hostedBy(context.directory().self())) {
-                host.fencing.stopSilently(child);
+                life.stopReplaced(child);
                 return;
             }
             if (record.revision() >= child.record().revision()) {
                 return;
             }
         }
-        host.writer.rewrite(child, record, context.time());
+        writer.rewrite(child, record, context.time());
     }
 
     /**
@@ -75,12 +79,12 @@ public final class RecordRepair {
         if (asksRow(record.name())) {
             return;
         }
-        HostedChild child = host.find(record.name());
+        HostedChild child = children.find(record.name());
         if (child == null || !child.settled() || child.record().incarnation() >= record.incarnation()) {
             return;
         }
-        if (!host.writer.adopt(child, record)) {
-            host.fencing.stopSilently(child);
+        if (!writer.adopt(child, record)) {
+            life.stopReplaced(child);
         }
     }
 
@@ -89,15 +93,15 @@ public final class RecordRepair {
         if (asksRow(name)) {
             return;
         }
-        HostedChild child = host.find(name);
+        HostedChild child = children.find(name);
         if (child != null && child.settled() && child.record().incarnation() == incarnation) {
-            host.fencing.stopSilently(child);
+            life.stopReplaced(child);
         }
     }
 
     /** If the rows decide, a difference in the map is only a reason to ask them. Returns whether they do. */
     private boolean asksRow(String name) {
-        HostedChild child = host.find(name);
+        HostedChild child = children.find(name);
         if (child == null || !context.records().rowsDecide()) {
             return false;
         }
@@ -106,7 +110,7 @@ public final class RecordRepair {
                 .thenAcceptAsync(
                         replaced -> {
                             if (replaced && child.settled()) {
-                                host.fencing.stopSilently(child);
+                                life.stopReplaced(child);
                             }
                         },
                         context.threads().control());

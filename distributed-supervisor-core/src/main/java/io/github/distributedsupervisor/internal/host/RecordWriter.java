@@ -148,7 +148,7 @@ final class RecordWriter {
                         "another node has changed the record of child '{}', so the child stops here: {}",
                         child.name,
                         outcome.current());
-                host.fencing.stopSilently(child);
+                host.stops().stopReplaced(child);
             }
         }
     }

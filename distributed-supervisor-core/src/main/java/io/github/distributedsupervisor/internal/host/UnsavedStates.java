@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * states into the records. If no other node has run such a child since, the child continues with this state. Otherwise
  * the instance on the other node gets the state and merges it. Control thread only.
  */
-public final class UnsavedStates {
+public final class UnsavedStates implements Fencing.Keeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnsavedStates.class);
     private static final long KEPT_MILLIS = 120_000;
@@ -33,7 +33,8 @@ public final class UnsavedStates {
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final NodeContext context;
-    private final ChildHost host;
+    private final HostedChildren children;
+    private final Fencing fencing;
     private final Map<String, Kept> kept = new HashMap<>();
     private final SettlingTime settlingTime = new SettlingTime(KEPT_MILLIS);
     private final Set<String> asking = new HashSet<>();
@@ -61,15 +62,16 @@ public final class UnsavedStates {
         }
     }
 
-    public UnsavedStates(NodeContext context, ChildHost host) {
+    UnsavedStates(NodeContext context, HostedChildren children, Fencing fencing) {
         this.context = context;
-        this.host = host;
-        host.fencing.onSaved(this::forget);
+        this.children = children;
+        this.fencing = fencing;
     }
 
+    @Override
     public void keep(ChildRecord record, byte[] state) {
         long now = context.time().millis();
-        settlingTime.possible(!host.fencing.isOn(), now);
+        settlingTime.possible(!fencing.isOn(), now);
         Kept last = new Kept(record, state, now);
         if (bytes + last.bytes() > MOST_BYTES) {
             LOG.warn(
@@ -80,7 +82,7 @@ public final class UnsavedStates {
         bytes += last.bytes();
         forget(record.name());
         kept.put(record.name(), last);
-        if (!host.fencing.isOn()) {
+        if (!fencing.isOn()) {
             settleAgain(); // the child has stopped so late that the other states were already sent
         }
     }
@@ -91,6 +93,7 @@ public final class UnsavedStates {
         return state == null || state.incarnation() != record.incarnation() ? null : state.state();
     }
 
+    @Override
     public void forget(String name) {
         Kept state = kept.remove(name);
         if (state != null) {
@@ -116,7 +119,7 @@ public final class UnsavedStates {
         settleAgain();
         long now = context.time().millis();
         BooleanSupplier current = context.takeovers().beginRead(context.directory()::members);
-        boolean possible = !host.fencing.isOn() && current.getAsBoolean();
+        boolean possible = !fencing.isOn() && current.getAsBoolean();
         settlingTime.possible(possible, now);
         if (!possible) {
             return; // during a split, or before the comparison with the store, records may be outdated or missing
@@ -182,7 +185,7 @@ public final class UnsavedStates {
 
     /** Merges the last state of an instance that ran on the other side of a split into the child of this node. */
     public void tell(String name, byte[] state, byte @Nullable [] common, Consumer<NodeReply> replyTo) {
-        HostedChild child = host.find(name);
+        HostedChild child = children.find(name);
         if (child == null || !child.is(HostedChild.Stage.RUNNING)) {
             replyTo.accept(NodeReply.RETRY);
             return;

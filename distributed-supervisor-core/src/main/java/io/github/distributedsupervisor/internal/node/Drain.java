@@ -111,7 +111,7 @@ public final class Drain {
      */
     CompletableFuture<Boolean> runWhileServing() {
         serving = true;
-        host.stops.keepChildrenWithoutTarget(true);
+        host.stops().keepChildrenWithoutTarget(true);
         return CompletableFuture.completedFuture(true)
                 .thenComposeAsync(this::giveUpPartitions, thread)
                 .thenComposeAsync(gone -> handOffChildren(), thread)
@@ -131,14 +131,14 @@ public final class Drain {
         if (host.all().stream().anyMatch(child -> !child.leaving())) {
             allow(timeout);
         }
-        host.stops.keepChildrenWithoutTarget(false);
+        host.stops().keepChildrenWithoutTarget(false);
         serving = false;
         wake.run();
     }
 
     private void allow(Duration timeout) {
         deadline = time.millis() + timeout.toMillis();
-        host.stops.drainsWithin(new DrainTime(deadline, settings.behaviour().methodsUseDrainTime()));
+        host.stops().drainsWithin(new DrainTime(deadline, settings.behaviour().methodsUseDrainTime()));
     }
 
     private CompletableFuture<Boolean> begin(Duration timeout) {
@@ -152,7 +152,7 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> handOffChildren() {
-        host.stops.queue.limitFor(Math.max(0, deadline - time.millis()) / 3); // slow children need the rest
+        host.stops().queue.limitFor(Math.max(0, deadline - time.millis()) / 3); // slow children need the rest
         return announce(NodeState.EVICTING)
                 .thenComposeAsync(known -> awaitChildrenGone(), thread)
                 .thenApplyAsync(
@@ -241,7 +241,7 @@ public final class Drain {
             return CompletableFuture.completedFuture(false);
         }
         if (!serving && directory.view().readyNodes().isEmpty()) {
-            threads.control().execute(() -> host.all().forEach(host.stops::stopForShutdown));
+            threads.control().execute(() -> host.all().forEach(host.stops()::stopForShutdown));
         }
         return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(), thread);
     }
@@ -263,14 +263,15 @@ public final class Drain {
 
     /** Takes children again after {@link #rest}. Completes when the others know, after a second at the latest. */
     public CompletableFuture<Boolean> takeAgain() {
-        host.stops.drainsWithin(null);
+        host.stops().drainsWithin(null);
         return CompletableFuture.runAsync(host::acceptNew, threads.control())
                 .thenComposeAsync(accepted -> announce(NodeState.READY), thread);
     }
 
     void stopAll() {
         threads.control()
-                .execute(() -> host.all().forEach(child -> host.stops.release(child.name, 0, null, true, reply -> {})));
+                .execute(() ->
+                        host.all().forEach(child -> host.stops().release(child.name, 0, null, true, reply -> {})));
     }
 
     private CompletableFuture<Boolean> stopped(long end) {

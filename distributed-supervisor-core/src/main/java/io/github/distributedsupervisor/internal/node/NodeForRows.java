@@ -95,7 +95,7 @@ record NodeForRows(
 
     @Override
     public boolean isCrowded() {
-        return host.stops.idle.isCrowded();
+        return host.stops().idle.isCrowded();
     }
 
     @Override

@@ -30,8 +30,6 @@ import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.DurableHandOffs;
-import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -88,7 +86,7 @@ public class NodeParts {
         this.restored = new RestoredPartitions(
                 context.records(), directory.partitions(), time, threads.store(), guard.standing() != null);
         CoordinatedRecords records = new CoordinatedRecords(context);
-        UnsavedStates unsaved = new UnsavedStates(context, host);
+        UnsavedStates unsaved = host.newUnsavedStates(context);
         this.checks = new Checks(time, directory.partitions().count());
         Arrivals arrivals = new Arrivals(threads);
         TakenNames taken = takenNames(context.settings(), directory.partitions());
@@ -106,7 +104,7 @@ public class NodeParts {
                 host,
                 checks,
                 new ActionRunner.Parts(
-                        coordinator, claims, new RecordRepair(context, host), poisonRecords, assignments, moves));
+                        coordinator, claims, host.newRecordRepair(context), poisonRecords, assignments, moves));
         this.loop = new ReconcileLoop(
                 context,
                 new ReconcileLoop.Parts(
@@ -119,17 +117,16 @@ public class NodeParts {
         Runnable stopChildren = () -> {
             threads.control().execute(() -> {
                 checks.names(host.records().stream().map(ChildRecord::name).toList(), 0);
-                host.fencing.begin(unsaved::keep);
+                var unused = host.stops().fence(unsaved);
             });
             restored.checkAgain();
         };
         Runnable letChildrenRun = () -> {
-            threads.control().execute(host.fencing::end); // on the control thread, so after an earlier stop
+            threads.control().execute(host.stops()::endFencing); // on the control thread, so after an earlier stop
             checks.all();
             threads.control().execute(unsaved::settle);
         };
 
-        DurableHandOffs durable = new DurableHandOffs(directory, host);
         this.keeper = new LeaseKeeper(
                 context,
                 new LeaseKeeper.Children(
@@ -138,7 +135,7 @@ public class NodeParts {
                         () -> host.count() == 0,
                         host::onlyAbandonedLeft,
                         checks::all,
-                        () -> threads.control().execute(durable::handOff)),
+                        () -> threads.control().execute(() -> host.stops().releaseDurable(directory.view()))),
                 leaseThread);
         this.requests = new RequestHandler(
                 host,
@@ -168,8 +165,6 @@ public class NodeParts {
         directory.onGone(host::forgetSender);
         directory.hangsWhen(() -> threads.controlHangs() || merge.isSlow());
         directory.countsChildrenBy(host::count);
-        host.fencing.onReplacedLeft(name -> checks.names(List.of(name), 0));
-        host.confirmsChangesBy(keeper::confirmation);
         host.catalog()
                 .coordinatedHere(
                         name -> directory.self().equals(directory.coordinatorOf(name)),

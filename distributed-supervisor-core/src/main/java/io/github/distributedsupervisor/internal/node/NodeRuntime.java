@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -73,9 +72,9 @@ final class NodeRuntime implements LocalNode {
     private final EventDispatcher events;
     private final Settings settings;
     private final ChildHost host;
-    private final NodeParts node;
+    final NodeParts node;
     final HostList hostList;
-    private final DeclarationWatch declarations;
+    final DeclarationWatch declarations;
     private final Executor changes;
     private final @Nullable RecordConversion conversion;
     private final AtomicBoolean joined = new AtomicBoolean();
@@ -89,11 +88,7 @@ final class NodeRuntime implements LocalNode {
 
     private final AtomicBoolean shutdownBegun = new AtomicBoolean();
 
-    /**
-     * Attaches the node: it can communicate with the others, but takes no children.
-     *
-     * @param closed set when the node is closed
-     */
+    /** @param closed set when the node is closed */
     NodeRuntime(NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
         this.context = context;
         this.closed = closed;
@@ -104,14 +99,6 @@ final class NodeRuntime implements LocalNode {
         this.hostList = new HostList(settings.nodes(), directory);
         this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
         this.changes = context.threads().ownThread("leave");
-        if (settings.behaviour().strictValues()) {
-            host.leavesUnreadableStatesTo(record -> UnreadableStates.nextNode(
-                    record,
-                    directory.view(),
-                    context.hazelcast().getCluster().getMembers().stream()
-                            .map(member -> member.getUuid().toString())
-                            .toList()));
-        }
         if (types.codec() instanceof DefaultCodec codec) {
             codec.follow(ValueRules.ofNode(settings, context.time(), events));
             codec.writesNewestWhen(directory::allReadNewestFormat);
@@ -125,7 +112,10 @@ final class NodeRuntime implements LocalNode {
         node.onSleeping = this::seeSleeping;
         node.loop.atEachSweep(declarations::sweep);
         node.queries.answersAboutDeclarationsBy(declarations::answer);
-        host.updates.checkStartsWith(declarations::beforeStart);
+    }
+
+    /** From now on the node can communicate with the others, but takes no children. */
+    void attach() {
         await(node.attach(), JOIN_MILLIS);
     }
 
@@ -225,7 +215,7 @@ final class NodeRuntime implements LocalNode {
         }
         context.threads().control().after(SAVE_MILLIS, this::saveAndLookAgain);
         if (context.leases().holds()) {
-            host.stops.saveStates();
+            host.stops().saveStates();
         }
         if (!drained) {
             inBackground(this::leaveEarly);
@@ -414,7 +404,7 @@ final class NodeRuntime implements LocalNode {
             LOG.warn(
                     "Hazelcast stopped before the supervisor: its {} children are stopped without a handoff",
                     host.count());
-            context.threads().control().execute(() -> host.all().forEach(host.fencing::stopSilently));
+            context.threads().control().execute(() -> host.all().forEach(host.stops()::stopReplaced));
             return false;
         }
         if (successors.isEmpty()) { // otherwise they were told when the shutdown began
@@ -476,7 +466,7 @@ final class NodeRuntime implements LocalNode {
         }
         leave(settings.drainTimeout(), false, "close");
         if (context.leases().memberRuns()) { // otherwise the children had no time to stop, which was logged
-            host.stops.reportBusyChildren();
+            host.stops().reportBusyChildren();
         }
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(

@@ -93,8 +93,8 @@ public final class SplitMerge implements LifecycleListener {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         context.threads()
                 .control()
-                .execute(() -> host.fencing
-                        .begin(unsaved::keep)
+                .execute(() -> host.stops()
+                        .fence(unsaved)
                         .whenCompleteAsync(
                                 (done, failure) -> ended.complete(null),
                                 context.threads().control()));

@@ -26,7 +26,7 @@ import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.DueRuns;
+import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
@@ -189,7 +189,11 @@ public final class SupervisorAssembly {
                 streams.invoker());
         ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
-        ChildHost host = new ChildHost(new ChildHost.Parts(
+        NodeContext context = new NodeContext(hazelcast, directory, records, transport, threads, guard, time, settings);
+        Set<String> announcing = new HashSet<>(plan.factories().keySet());
+        announcing.removeIf(
+                type -> !Objects.requireNonNull(plan.factories().get(type)).actsOnlyInRuns());
+        ChildHost host = new ChildHost(new HostParts(
                 records,
                 transport::control,
                 (record, mailbox) -> {
@@ -203,15 +207,12 @@ public final class SupervisorAssembly {
                             maker,
                             types.isUrgent(record.spec().type()) ? urgent : shared);
                 },
+                new NodeForHost(context, announcing, () -> Objects.requireNonNull(runtime.get())),
                 events,
                 threads,
                 time,
-                new ChildHost.Limits(settings)));
+                settings));
 
-        Set<String> announcing = new HashSet<>(plan.factories().keySet());
-        announcing.removeIf(
-                type -> !Objects.requireNonNull(plan.factories().get(type)).actsOnlyInRuns());
-        DueRuns.announceRunsOf(host, record -> announcing.contains(record.spec().type()));
         RegistryWhereabouts whereabouts = new RegistryWhereabouts(
                 directory,
                 records,
@@ -228,14 +229,10 @@ public final class SupervisorAssembly {
                 threads.timer(),
                 new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space));
         directory.onEmptied(channels::avoid);
-        NodeRuntime node = new NodeRuntime(
-                new NodeContext(hazelcast, directory, records, transport, threads, guard, time, settings),
-                host,
-                types,
-                events,
-                closed);
-        watch.attach(node.leaseThread());
+        NodeRuntime node = new NodeRuntime(context, host, types, events, closed);
         runtime.set(node);
+        node.attach();
+        watch.attach(node.leaseThread());
         TimeoutCauses causes =
                 new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
         Messenger messenger = new Messenger(

@@ -354,7 +354,7 @@ class DatabaseModeTest {
         SimulatedNode other = simulation.nodes().get(1 - host.number());
         database.cutOff(host);
         simulation.runFor(TOLERANCE);
-        host.host().release(NAME, 0, other.id(), true, reply -> {});
+        host.host().stops().release(NAME, 0, other.id(), true, reply -> {});
         simulation.runFor(TOLERANCE);
         new SimulatedClients(simulation).terminateOn(other, NAME);
         simulation.runFor(Duration.ofMinutes(80).toMillis());

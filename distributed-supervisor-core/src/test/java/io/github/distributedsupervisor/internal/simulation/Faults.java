@@ -22,7 +22,7 @@ public final class Faults {
     public static void lose(DistributedSupervisor supervisor, String child) {
         ChildHost host = part(supervisor, "host");
         Threads threads = part(supervisor, "threads");
-        threads.control().execute(() -> host.fencing.stopSilently(Objects.requireNonNull(host.find(child))));
+        threads.control().execute(() -> host.stops().stopReplaced(Objects.requireNonNull(host.find(child))));
     }
 
     /** Stops a node from comparing its children with the records, until the returned action runs. */

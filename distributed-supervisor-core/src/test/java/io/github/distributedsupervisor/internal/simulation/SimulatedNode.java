@@ -20,16 +20,17 @@ import io.github.distributedsupervisor.internal.database.GroupSetup;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
-import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.DueRuns;
+import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.node.NodeParts;
 import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.Behaviour;
@@ -45,6 +46,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -186,17 +188,16 @@ final class SimulatedNode {
                 time,
                 simulation);
         this.host = new WeakHost(
-                new WeakHost.Parts(
+                new HostParts(
                         records,
                         transport::control,
                         (record, mailbox) -> new SimulatedProcess(record, this, simulation),
+                        new ForHost(),
                         NOBODY_LISTENS,
                         threads,
                         time,
-                        new ChildHost.Limits(settings)),
+                        settings),
                 simulation);
-
-        DueRuns.announceRunsOf(host, record -> record.name().equals(SimulatedClients.ANNOUNCING));
         this.parts =
                 new NodeParts(
                         new NodeContext(
@@ -217,6 +218,37 @@ final class SimulatedNode {
                                 };
                     }
                 };
+    }
+
+    /** The simulation has no declarations and no unreadable states. */
+    private final class ForHost implements HostParts.Node {
+
+        @Override
+        public CompletableFuture<@Nullable Void> confirmation() {
+            return simulation.uses(Mitigation.CONFIRMATION) && simulation.uses(Mitigation.AGREED_CHECKPOINT)
+                    ? parts.keeper.confirmation()
+                    : CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public @Nullable CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record) {
+            return null;
+        }
+
+        @Override
+        public @Nullable String nextReaderOf(ChildRecord record) {
+            return null;
+        }
+
+        @Override
+        public void replacedHasLeft(String name) {
+            parts.checks.names(List.of(name), 0);
+        }
+
+        @Override
+        public boolean announcesRuns(ChildRecord record) {
+            return record.name().equals(SimulatedClients.ANNOUNCING);
+        }
     }
 
     private StoreSync.Setup storeSetup() {

@@ -1,17 +1,15 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A child host whose rules can be switched off. */
 final class WeakHost extends ChildHost {
 
     private final Simulation simulation;
 
-    WeakHost(Parts parts, Simulation simulation) {
+    WeakHost(HostParts parts, Simulation simulation) {
         super(parts);
         this.simulation = simulation;
     }
@@ -30,13 +28,6 @@ final class WeakHost extends ChildHost {
     public void refuseNew() {
         if (simulation.uses(Mitigation.REFUSES_NEW)) {
             super.refuseNew();
-        }
-    }
-
-    @Override
-    public void confirmsChangesBy(Supplier<CompletableFuture<@Nullable Void>> confirmation) {
-        if (simulation.uses(Mitigation.CONFIRMATION) && simulation.uses(Mitigation.AGREED_CHECKPOINT)) {
-            super.confirmsChangesBy(confirmation);
         }
     }
 }

@@ -1,0 +1,54 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.internal.child.Mailbox;
+import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.ControlThread;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dependencies of the {@link ChildHost}.
+ *
+ * @param peers sends a request to another node
+ * @param processes creates the process for a record, without starting it
+ */
+public record HostParts(
+        RecordChanges records,
+        BiFunction<String, NodeRequest, CompletableFuture<?>> peers,
+        BiFunction<ChildRecord, Mailbox, RunningChild> processes,
+        Node node,
+        EventDispatcher events,
+        ControlThread threads,
+        Time time,
+        Settings settings) {
+
+    /** What the host asks of the rest of its node. */
+    public interface Node {
+
+        /** See {@link Host#confirmation}. */
+        CompletableFuture<@Nullable Void> confirmation();
+
+        /** Completes with a spec if a claimed child needs another one. Null when it can start at once. */
+        @Nullable
+        CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record);
+
+        /** Another node for a child whose state cannot be read here; null for none. */
+        @Nullable
+        String nextReaderOf(ChildRecord record);
+
+        /** An instance that was replaced has left. Its record may still name this node. */
+        void replacedHasLeft(String name);
+
+        /** Whether a child acts only in its runs, and begins one only when its row says so. */
+        boolean announcesRuns(ChildRecord record);
+    }
+}
