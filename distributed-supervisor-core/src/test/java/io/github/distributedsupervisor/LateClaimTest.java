@@ -7,8 +7,8 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -46,7 +46,7 @@ class LateClaimTest {
     @Test
     void lateClaimIsRefusedAfterMemberLoss() throws Exception {
         await().until(() -> claimant.getPartitionService().isClusterSafe());
-        Records.Condition all = members();
+        Condition all = members();
         List<ChildRecord> created = new ArrayList<>();
         for (HazelcastInstance owner : List.of(claimant, other)) {
             String name = TestCluster.nameWhere("child-", each -> owns(owner, each));
@@ -79,7 +79,7 @@ class LateClaimTest {
     @Test
     void claimIsRefusedWhileHostIsMember() throws Exception {
         String host = lost.getCluster().getLocalMember().getUuid().toString();
-        Records.Condition hostIsGone = new Records.Condition(Set.of(), Set.of(host));
+        Condition hostIsGone = new Condition(Set.of(), Set.of(host));
         ChildRecord record =
                 registry.create(null, recordOf("ann"), members()).get().current();
 
@@ -100,10 +100,10 @@ class LateClaimTest {
         return member.getCluster().getLocalMember().equals(owner);
     }
 
-    private Records.Condition members() {
+    private Condition members() {
         Set<String> members = claimant.getCluster().getMembers().stream()
                 .map(member -> member.getUuid().toString())
                 .collect(Collectors.toSet());
-        return new Records.Condition(members, Set.of());
+        return new Condition(members, Set.of());
     }
 }

@@ -10,8 +10,9 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.store.MapRecords;
-import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.memory.StoreSync;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Queue;
@@ -68,8 +69,7 @@ class LaterStartTest {
                 Runnable::run,
                 new Timer(withoutTimeouts),
                 () -> false);
-        StoreSync.Setup setup =
-                new StoreSync.Setup(store, saves::add, new Timer(withoutTimeouts), Time.SYSTEM, problem -> {});
+        StoreSetup setup = new StoreSetup(store, saves::add, new Timer(withoutTimeouts), Time.SYSTEM, problem -> {});
         Records registry = new MapRecords(map, new StoreSync(map, setup), Runnable::run);
         StoredSpec spec = new StoredSpec("counter", "child", new byte[0], Restart.PERMANENT, Shutdown.infinity());
         try {

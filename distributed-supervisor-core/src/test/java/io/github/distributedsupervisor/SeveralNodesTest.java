@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -221,7 +221,7 @@ class SeveralNodesTest {
                     .get(cluster.first().isMine(spec.name()) ? 1 : 0)
                     .id();
 
-            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Records.Condition.NONE)
+            registry.create(null, ChildRecord.create(spec, null, host, UUID.randomUUID(), 1), Condition.NONE)
                     .get(10, TimeUnit.SECONDS);
 
             await().untilAsserted(() ->

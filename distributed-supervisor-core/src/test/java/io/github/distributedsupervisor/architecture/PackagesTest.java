@@ -44,6 +44,9 @@ class PackagesTest {
         CLUSTER(SUPPORT, GROUP, RECORDS, DECISIONS, PROTOCOL, TRANSPORT),
         QUORUM(SUPPORT, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
         DATABASE(SUPPORT, GROUP, STORE, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER),
+        RECORDS_ROWS(SUPPORT, GROUP, RECORDS, STORE, DECISIONS, CLUSTER),
+        RECORDS_MEMORY(SUPPORT, GROUP, RECORDS, STORE),
+        RECORDS_MIGRATION(SUPPORT, GROUP, RECORDS, STORE, CLUSTER, DATABASE, RECORDS_ROWS, RECORDS_MEMORY),
         HOST(SUPPORT, RECORDS, DECISIONS, STATE, PROTOCOL, CHILD, TRANSPORT, CLUSTER),
         COORDINATOR(SUPPORT, RECORDS, DECISIONS, PROTOCOL, CHILD, TRANSPORT, CLUSTER, HOST),
         DECLARATIONS(SUPPORT, RECORDS, DECISIONS, PROTOCOL, TRANSPORT, CLUSTER, CODEC, HOST),
@@ -80,6 +83,9 @@ class PackagesTest {
                 CLUSTER,
                 QUORUM,
                 DATABASE,
+                RECORDS_ROWS,
+                RECORDS_MEMORY,
+                RECORDS_MIGRATION,
                 HOST,
                 COORDINATOR,
                 DECLARATIONS,
@@ -93,15 +99,19 @@ class PackagesTest {
         }
 
         String packageName() {
-            return INTERNAL + name().toLowerCase();
+            return INTERNAL + name().toLowerCase().replace('_', '.');
+        }
+
+        Stream<JavaClass> used(JavaClasses classes) {
+            return classes.stream()
+                    .filter(type -> type.getPackageName().equals(packageName()))
+                    .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                    .map(dependency -> dependency.getTargetClass().getBaseComponentType());
         }
 
         /** The names of the internal packages that this package uses, but must not use. */
         Set<String> forbidden(JavaClasses classes) {
-            return classes.stream()
-                    .filter(type -> type.getPackageName().equals(packageName()))
-                    .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                    .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+            return used(classes)
                     .map(JavaClass::getPackageName)
                     .filter(used -> (used + ".").startsWith(INTERNAL))
                     .filter(used -> !used.equals(packageName()) && !mayUse.contains(used))
@@ -125,6 +135,27 @@ class PackagesTest {
                 .containsOnly(Stream.of(InternalPackage.values())
                         .map(InternalPackage::packageName)
                         .toArray(String[]::new));
+    }
+
+    /** Only the assembly chooses a mode, so a reader of the recommended set-up can skip the others. */
+    @ParameterizedTest
+    @EnumSource(names = {"QUORUM", "RECORDS_MEMORY", "RECORDS_MIGRATION"})
+    void recommendedSetUpDoesNotUse(InternalPackage other) {
+        assertThat(usersOf(other)).isSubsetOf(InternalPackage.NODE, InternalPackage.RECORDS_MIGRATION);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HOST", "COORDINATOR", "MESSAGING", "DECLARATIONS", "CLIENT"})
+    void doesNotKnowWhereRecordsAreKept(InternalPackage user) {
+        assertThat(user.used(CORE).map(JavaClass::getName))
+                .noneMatch(type -> type.matches(".*internal\\.(store\\..*|records\\.([a-z]+\\..*|Records))"));
+    }
+
+    private static Stream<InternalPackage> usersOf(InternalPackage used) {
+        return Stream.of(InternalPackage.values())
+                .filter(user -> user != used)
+                .filter(user ->
+                        user.used(CORE).anyMatch(type -> type.getPackageName().equals(used.packageName())));
     }
 
     /** Compiles a class into this package that uses all other internal packages. */

@@ -18,7 +18,7 @@ final class WaitsAndQueues {
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
             "EventDispatcher", // listeners, on close: 1 s
-            "StoreSync", // a write into the map: 60 s
+            "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
             "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member

@@ -33,7 +33,7 @@ import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.streams.Streams;
@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest
  * of the cluster: it keeps the record, claims the child, and sends messages.
  */
-final class ProbedLife implements RecordChanges, InstanceMaker {
+final class ProbedLife implements RecordSaves, InstanceMaker {
 
     private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final Duration NEVER = Duration.ofDays(36_500);
@@ -210,11 +210,6 @@ final class ProbedLife implements RecordChanges, InstanceMaker {
             }
         }
         return CompletableFuture.completedFuture(Outcome.of(true, record));
-    }
-
-    @Override
-    public CompletableFuture<Boolean> saveLast(ChildRecord last) {
-        return CompletableFuture.failedFuture(new IllegalStateException("no store"));
     }
 
     private void wakeIfStill(ChildRecord seen) {

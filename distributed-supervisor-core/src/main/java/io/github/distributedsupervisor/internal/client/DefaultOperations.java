@@ -432,8 +432,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
     boolean isAwake(String name) {
-        return parts.records().rowsDecide()
-                && await(parts.records().hint(name), Time.SYSTEM.millis() + LATE_MILLIS) != null;
+        return Boolean.TRUE.equals(await(parts.records().isKnownAwake(name), Time.SYSTEM.millis() + LATE_MILLIS));
     }
 
     /** Reads the current record of a child. Empty when there is no such child or it has ended. */

@@ -28,7 +28,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.ElasticExecutor;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -71,7 +71,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     public record Parts(
             LocalNode node,
             NodeDirectory directory,
-            Records records,
+            RecordLookup records,
             ChildHost host,
             ChildTypes types,
             Transport transport,

@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Adds the sleeping children that only the database has to what the nodes list. Blocks. */
-record TablePages(Records records) {
+record TablePages(RecordLookup records) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TablePages.class);
 
@@ -26,10 +26,8 @@ record TablePages(Records records) {
     /** What the database would answer if it were a node. */
     NodeReply.Page of(Listing listing, List<String> unreachable) {
         Map<String, Long> names = new HashMap<>();
-        SleepingChildren table = records.sleeping().orElse(null);
-        if (table == null
-                || listing.hostedOnly()
-                || (listing.status() != null && listing.status() != ChildStatus.PASSIVE)) {
+        SleepingChildren table = records.sleeping();
+        if (listing.hostedOnly() || (listing.status() != null && listing.status() != ChildStatus.PASSIVE)) {
             return new NodeReply.Page(names, 0);
         }
         SleepingChildren.Filter filter =
@@ -50,7 +48,7 @@ record TablePages(Records records) {
 
     void forEach(Consumer<List<ChildRecord>> action) {
         try {
-            records.sleeping().ifPresent(table -> table.forEach(action));
+            records.sleeping().forEach(action);
         } catch (RecordStoreException e) {
             throw new SupervisorException("the sleeping children cannot be listed: " + e.getMessage(), e);
         }

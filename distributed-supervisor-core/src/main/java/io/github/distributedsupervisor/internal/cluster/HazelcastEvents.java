@@ -70,7 +70,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     public void memberRemoved(MembershipEvent event) {
         lost.removed(NodeIds.textOf(event.getMember().getUuid()));
         wake.run();
-        context.records().memberLeft();
+        context.upkeep().memberLeft();
         repair.forget(event.getMember().getUuid());
         hastenRepair(REPAIR_STEPS);
     }
@@ -85,7 +85,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     @Override
     public void partitionLost(PartitionLostEvent event) {
-        if (context.records().losesRecordsWith(event.getLostBackupCount()) && lostPartitions.getAndIncrement() == 0) {
+        if (context.upkeep().losesRecordsWith(event.getLostBackupCount()) && lostPartitions.getAndIncrement() == 0) {
             context.threads()
                     .timer()
                     .after(

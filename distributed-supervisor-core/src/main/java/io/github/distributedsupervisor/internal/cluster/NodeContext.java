@@ -1,6 +1,10 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.records.RecordClaims;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.records.RecordUpkeep;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
@@ -20,6 +24,22 @@ public record NodeContext(
 
     public PeerRequests peers() {
         return new PeerRequests(transport, threads);
+    }
+
+    public RecordSaves saves() {
+        return records;
+    }
+
+    public RecordClaims claims() {
+        return records;
+    }
+
+    public RecordLookup lookup() {
+        return records;
+    }
+
+    public RecordUpkeep upkeep() {
+        return records;
     }
 
     public LeaseAuthority leases() {

@@ -123,13 +123,12 @@ public final class ActionRunner {
         } else if (action instanceof Action.Forget forget
                 && guard.mayForget(
                         forget.record().incarnation(), forget.record().changedAt())) {
-            context.records().purge(forget.record());
+            context.upkeep().purge(forget.record());
         }
     }
 
-    /** A suspicion takes the row, and its host could then not release the child any more. */
     private boolean maySuspect(ChildRecord record) {
-        return !context.records().rowsDecide() || claims.clearance(record) != null;
+        return context.claims().maySuspect(record, () -> claims.clearance(record) != null);
     }
 
     /**
@@ -141,7 +140,7 @@ public final class ActionRunner {
             step.accept(record);
             return;
         }
-        context.records()
+        context.lookup()
                 .read(record.name())
                 .whenCompleteAsync(
                         (whole, failure) -> {

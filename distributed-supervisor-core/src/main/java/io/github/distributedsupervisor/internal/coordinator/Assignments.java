@@ -129,7 +129,7 @@ public final class Assignments {
     void add(List<Action.Assign> all, ClusterView view) {
         List<Action.Assign> assigns = new ArrayList<>();
         for (Action.Assign assign : all) {
-            if (context.records().mayTakeAtOnce(assign.record())) {
+            if (context.claims().mayTakeAtOnce(assign.record())) {
                 pace(assign, () -> true);
             } else {
                 assigns.add(assign);

@@ -11,8 +11,8 @@ import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,7 +103,7 @@ public final class Claims {
         if (postponesExpiry(record)) {
             return; // its spec is about to be updated
         }
-        Records.Condition condition = clearance(record);
+        Condition condition = clearance(record);
         if (condition != null && host.hasNothingOf(record.name())) {
             if (record.hostedBy(directory.self())) {
                 host.renounce(record); // the start of this instance may still wait for the store
@@ -123,7 +123,7 @@ public final class Claims {
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         boolean underWay = open.contains(record.name()); // saving a claim in a store can take longer than a sweep
         boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
-        Records.Condition condition = clearance(record);
+        Condition condition = clearance(record);
         if (underWay || stillHere || condition == null) {
             replyTo.accept(NodeReply.RETRY);
             return;
@@ -131,12 +131,7 @@ public final class Claims {
         if (record.hostedBy(directory.self())) {
             host.renounce(record); // prevents a late start of the previous instance
         }
-        // a claim that has committed late is no crash
-        boolean claimedLate = context.records().rowsDecide()
-                && record.phase() == Phase.STARTING
-                && record.established()
-                && record.hostedBy(directory.self());
-        boolean comesBack = claimedLate
+        boolean comesBack = context.claims().isLateClaim(record) // that is no crash
                 || record.spec().restart() != Restart.TEMPORARY
                 || record.phase() == Phase.RELEASED
                 || record.phase() == Phase.PASSIVE;
@@ -208,17 +203,17 @@ public final class Claims {
      *
      * @param record the record to claim or remove; null for a new one
      */
-    Records.@Nullable Condition clearance(@Nullable ChildRecord record) {
-        if (context.records().mayTakeAtOnce(record)) {
-            return Records.Condition.NONE;
+    @Nullable
+    Condition clearance(@Nullable ChildRecord record) {
+        if (context.claims().mayTakeAtOnce(record)) {
+            return Condition.NONE;
         }
         Set<String> present = context.leases().holds() ? context.takeovers().clearance(directory.members()) : null;
         if (present == null) {
             return null;
         }
         return record == null || record.hostedBy(directory.self())
-                ? new Records.Condition(present, Set.of())
-                : new Records.Condition(
-                        present, Records.Condition.hostIsGone(record).absent());
+                ? new Condition(present, Set.of())
+                : new Condition(present, Condition.hostIsGone(record).absent());
     }
 }

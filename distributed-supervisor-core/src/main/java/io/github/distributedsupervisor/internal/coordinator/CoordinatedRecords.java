@@ -4,10 +4,10 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ public final class CoordinatedRecords {
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
         BooleanSupplier trusted = context.takeovers().beginRead(context.directory()::members);
-        context.records()
+        context.lookup()
                 .read(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
@@ -50,11 +50,11 @@ public final class CoordinatedRecords {
 
     /** Changes a record, and answers OK with its incarnation. */
     void write(ChildRecord expected, ChildRecord update, Consumer<NodeReply> replyTo) {
-        write(expected, update, Records.Condition.NONE, replyTo);
+        write(expected, update, Condition.NONE, replyTo);
     }
 
     /** Like {@link #write(ChildRecord, ChildRecord, Consumer)}, with a condition. */
-    void write(ChildRecord expected, ChildRecord update, Records.Condition condition, Consumer<NodeReply> replyTo) {
+    void write(ChildRecord expected, ChildRecord update, Condition condition, Consumer<NodeReply> replyTo) {
         write(
                 expected,
                 update,
@@ -66,20 +66,20 @@ public final class CoordinatedRecords {
     void write(
             ChildRecord expected,
             ChildRecord update,
-            Records.Condition condition,
+            Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(context.records().compareAndSet(expected, update, condition), replyTo, then);
+        goOnAfter(context.claims().compareAndSet(expected, update, condition), replyTo, then);
     }
 
     /** Writes the record of a new child. If it cannot be stored, the request is answered with the reason. */
     void create(
             @Nullable ChildRecord previous,
             ChildRecord created,
-            Records.Condition condition,
+            Condition condition,
             Consumer<NodeReply> replyTo,
             Consumer<Outcome> then) {
-        goOnAfter(context.records().create(previous, created, condition), replyTo, then);
+        goOnAfter(context.claims().create(previous, created, condition), replyTo, then);
     }
 
     private void goOnAfter(CompletableFuture<Outcome> change, Consumer<NodeReply> replyTo, Consumer<Outcome> then) {
@@ -117,13 +117,13 @@ public final class CoordinatedRecords {
 
     /** Releases a child that has not started on its host, so that another node can claim it. */
     void giveBack(ChildRecord record) {
-        context.records()
+        context.saves()
                 .compareAndSet(
                         record, record.released(null, null, context.time().epochMillis()));
     }
 
     /** Writes a tombstone for a child that nobody runs. If it has never started, the caller of its start is told. */
-    void remove(ChildRecord record, Records.Condition condition) {
+    void remove(ChildRecord record, Condition condition) {
         long now = context.time().epochMillis();
         ChildFailure lost = new ChildFailure(
                 Instant.ofEpochMilli(now),
@@ -131,7 +131,7 @@ public final class CoordinatedRecords {
                 PoisonRecords.NODE_LOST,
                 "its node was lost while it started",
                 "");
-        context.records()
+        context.claims()
                 .compareAndSet(record, record.removed(record.phase() == Phase.STARTING ? lost : null, now), condition);
     }
 }

@@ -14,8 +14,8 @@ import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -168,7 +168,7 @@ public final class Coordinator {
         } else if (record.phase() == Phase.STARTING && record.host() != null) {
             if (claims.clearance(null) == null) {
                 replyTo.accept(NodeReply.RETRY); // a lost node may run another child with this name
-            } else if (mayBegin(record)) {
+            } else if (context.claims().mayBegin(record)) {
                 begin(record, replyTo);
             } else {
                 replyTo.accept(NodeReply.RETRY);
@@ -180,11 +180,6 @@ public final class Coordinator {
         } else {
             replyTo.accept(NodeReply.RETRY);
         }
-    }
-
-    /** If the rows decide, only a node's own take starts a child. Other requests can only wait for that start. */
-    private boolean mayBegin(ChildRecord record) {
-        return !context.records().rowsDecide() || host.find(record.name()) != null;
     }
 
     /** The answer to the start request of a child whose tombstone is replaced. */
@@ -209,18 +204,17 @@ public final class Coordinator {
             return;
         }
 
-        Records.Condition condition = claims.clearance(null);
+        Condition condition = claims.clearance(null);
         if (condition == null || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }
         long now = time.epochMillis();
-        // if the rows decide, a host writes itself into the record
-        boolean assigned = !context.records().rowsDecide() || directory.self().equals(node);
+        String firstHost = node == null ? null : context.claims().firstHost(node);
         ChildRecord created = ChildRecord.create(
                 RunPlanner.begin(spec, now),
                 previous,
-                assigned ? node : null,
+                firstHost,
                 id,
                 context.takeovers().lowestIncarnation(now),
                 now);
@@ -241,7 +235,7 @@ public final class Coordinator {
                 start(spec, id, replyTo);
             } else if (node == null) {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
-            } else if (!assigned) {
+            } else if (firstHost == null) {
                 directory.placed(node);
                 claims.claimAt(
                         node,
@@ -310,7 +304,7 @@ public final class Coordinator {
                     && record.hostedBy(directory.self())
                     && record.incarnation() == incarnation
                     && record.phase() == Phase.STARTING;
-            if (mine && mayBegin(record)) {
+            if (mine && context.claims().mayBegin(record)) {
                 host.begin(record, StartReason.FIRST, replyTo);
             } else {
                 replyTo.accept(NodeReply.RETRY);

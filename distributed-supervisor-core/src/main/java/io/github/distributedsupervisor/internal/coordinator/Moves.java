@@ -139,7 +139,7 @@ public final class Moves {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback continues in both cases
     private void decideAgain(String name, ReconcileInput.Limits limits, LongConsumer done) {
-        context.records()
+        context.lookup()
                 .read(name)
                 .thenApplyAsync(
                         record -> record == null ? null : moveOf(record, limits),
@@ -207,7 +207,7 @@ public final class Moves {
     void releaseHere(String name, long incarnation, @Nullable String target, Consumer<NodeReply> replyTo) {
         host.stops().queue.add(name, replyTo, answer -> {
             boolean leaves = context.directory().state() != NodeState.READY;
-            if (context.leases().holds() && (leaves || context.records().whyNothingStarts() == null)) {
+            if (context.leases().holds() && (leaves || context.saves().whyNothingStarts() == null)) {
                 host.stops().release(name, incarnation, target, leaves, answer);
             } else {
                 answer.accept(NodeReply.RETRY); // without a lease, the state could not be written

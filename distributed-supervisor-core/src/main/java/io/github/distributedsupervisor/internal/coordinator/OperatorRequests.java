@@ -78,7 +78,7 @@ public final class OperatorRequests {
         boolean stops = request instanceof ChildRequest.Restart
                 || request instanceof ChildRequest.Move
                 || request instanceof ChildRequest.Update;
-        String outage = stops ? context.records().whyNothingStarts() : null;
+        String outage = stops ? context.saves().whyNothingStarts() : null;
         if (outage != null) {
             replyTo.accept(NodeReply.declined(outage));
         } else if (child.leaving()) {

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordUpkeep;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -78,11 +78,11 @@ final class Pass {
         Set<Integer> own = ownPartitions();
         List<ChildRecord> records = new ArrayList<>();
         if (!own.isEmpty()) {
-            records.addAll(context.records().inPartitions(directory.partitions().keysOf(own)));
+            records.addAll(context.lookup().inPartitions(directory.partitions().keysOf(own)));
         }
         Set<String> others = new HashSet<>(names);
         records.forEach(record -> others.remove(record.name()));
-        records.addAll(context.records().named(others));
+        records.addAll(context.lookup().named(others));
         return records;
     }
 
@@ -155,7 +155,7 @@ final class Pass {
                 new ReconcileInput.Limits(
                         settings.stableAfter().toMillis(),
                         parts.moves().mostDecided(),
-                        Records.TOMBSTONE_MILLIS,
+                        RecordUpkeep.TOMBSTONE_MILLIS,
                         settings.minResidency().toMillis(),
                         SWEEPS_AHEAD * sweepMillis,
                         sweepMillis),

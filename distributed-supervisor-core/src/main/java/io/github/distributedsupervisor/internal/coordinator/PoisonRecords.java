@@ -4,7 +4,8 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.host.ChildEvents;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.Condition;
+import io.github.distributedsupervisor.internal.records.RecordClaims;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -19,13 +20,13 @@ public final class PoisonRecords {
     /** The type of failures that are due to the loss of a node. */
     static final String NODE_LOST = "node lost";
 
-    private final Records records;
+    private final RecordClaims records;
     private final ChildEvents events;
     private final UnaryOperator<String> nameOf;
     private final Time time;
 
     /** @param nameOf returns the name of a lost node for its id */
-    public PoisonRecords(Records records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
+    public PoisonRecords(RecordClaims records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
         this.records = records;
         this.events = events;
         this.nameOf = nameOf;
@@ -47,7 +48,7 @@ public final class PoisonRecords {
         records.compareAndSet(
                         record,
                         record.suspected(suspect.ranMillis(), failure, time.epochMillis()),
-                        Records.Condition.hostIsGone(record))
+                        Condition.hostIsGone(record))
                 .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
     }
 
@@ -58,7 +59,7 @@ public final class PoisonRecords {
                 deaths + " nodes died while this child was starting on them, or soon after. The last one was "
                         + nodeOf(record) + ". No other child was on all of these nodes");
         ChildRecord quarantined = record.quarantined(record.history().failed(failure), time.epochMillis());
-        records.compareAndSet(record, quarantined, Records.Condition.hostIsGone(record))
+        records.compareAndSet(record, quarantined, Condition.hostIsGone(record))
                 .whenCompleteAsync(
                         (outcome, unknown) -> {
                             if (outcome != null && outcome.applied()) {

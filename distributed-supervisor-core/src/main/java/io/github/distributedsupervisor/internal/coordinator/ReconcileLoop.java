@@ -98,7 +98,7 @@ public final class ReconcileLoop {
         this.time = context.time();
         this.overdueClaims = new OverdueClaims(
                 Reconciler.OVERDUE_MILLIS,
-                context.records().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
+                context.saves().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
         this.thread = context.threads().ownThread("reconcile");
         this.reads = new PassReads(context, thread, this::step);
         checks.areMadeBy(this::look);
@@ -168,7 +168,7 @@ public final class ReconcileLoop {
         parts.host().lookForStuckChildren();
         atEachSweep.forEach(Runnable::run);
         if (context.leases().holds()) {
-            context.records().checkStore();
+            context.upkeep().checkStore();
             context.threads().control().execute(parts.host().stops()::passivateIdle);
         }
     }
@@ -221,7 +221,7 @@ public final class ReconcileLoop {
             layout = now;
         }
         checks.addAllIfAsked();
-        Set<String> changed = context.records().takeChanged();
+        Set<String> changed = context.upkeep().takeChanged();
         if (changed == null) {
             checks.partitions(now.mine(), 0, WorkQueue.Urgency.ROUTINE);
         } else {
@@ -304,7 +304,7 @@ public final class ReconcileLoop {
         if (!trusted.getAsBoolean()) {
             over();
         } else if (pass.see(records, view, listener)) {
-            reads.read(context.records()::suspects, decide);
+            reads.read(context.lookup()::suspects, decide);
         } else {
             decide.accept(List.of());
         }

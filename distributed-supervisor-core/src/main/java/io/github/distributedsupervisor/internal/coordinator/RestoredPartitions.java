@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordUpkeep;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.HashSet;
@@ -33,10 +33,11 @@ public final class RestoredPartitions {
 
     private static final long MEND_MILLIS = 500;
 
-    private final Records records;
+    private final RecordUpkeep records;
     private final PartitionTable partitions;
     private final Time time;
     private final Executor executor;
+    private final boolean stored;
     private final boolean comparedElsewhere;
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();
@@ -52,10 +53,17 @@ public final class RestoredPartitions {
 
     /**
      * @param executor runs the tasks that wait for the store
+     * @param stored false without a store, which leaves nothing to restore
      * @param comparedElsewhere true in the database mode
      */
     public RestoredPartitions(
-            Records records, PartitionTable partitions, Time time, Executor executor, boolean comparedElsewhere) {
+            RecordUpkeep records,
+            PartitionTable partitions,
+            Time time,
+            Executor executor,
+            boolean stored,
+            boolean comparedElsewhere) {
+        this.stored = stored;
         this.comparedElsewhere = comparedElsewhere;
         if (comparedElsewhere) {
             IntStream.range(0, partitions.count()).forEach(checked::add);
@@ -64,7 +72,7 @@ public final class RestoredPartitions {
         this.records = records;
         this.partitions = partitions;
         this.executor = executor;
-        if (!records.isStored()) {
+        if (!stored) {
             first.complete(true);
         }
     }
@@ -76,7 +84,7 @@ public final class RestoredPartitions {
 
     /** The answer to a request while it is not known whether the name is free; null when it is known. */
     synchronized @Nullable NodeReply whyNotYet(String name) {
-        if (!records.isStored()
+        if (!stored
                 || (checked.contains(partitions.partitionOf(name))
                         && partitions.members().containsAll(members))) {
             return null;
@@ -94,7 +102,7 @@ public final class RestoredPartitions {
      * @param checks gets the partitions in which records may have been restored
      */
     synchronized void check(Set<Integer> coordinated, Set<String> currentMembers, boolean sweep, Checks checks) {
-        if (!records.isStored()) {
+        if (!stored) {
             return;
         }
         if (!currentMembers.containsAll(members)) {
@@ -151,11 +159,11 @@ public final class RestoredPartitions {
         }
         unreadable.removeIf(names::contains);
         placeholders.forEach(record -> unreadable.add(record.name()));
-        List<ChildRecord> stored =
+        List<ChildRecord> inStore =
                 placeholders.stream().filter(ChildRecord::isUnreadableInStore).toList();
-        if (!stored.isEmpty() && !underWay && time.millis() - mendedMillis >= MEND_MILLIS) {
+        if (!inStore.isEmpty() && !underWay && time.millis() - mendedMillis >= MEND_MILLIS) {
             mendedMillis = time.millis();
-            execute(() -> mend(stored, wake));
+            execute(() -> mend(inStore, wake));
         }
     }
 

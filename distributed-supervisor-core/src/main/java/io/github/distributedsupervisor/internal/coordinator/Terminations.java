@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,9 @@ record Terminations(
             } else if (start != null && !meant) {
                 replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
             } else if (incarnation != 0
-                    && record.incarnation() != incarnation
-                    && !(meant
-                            && !record.live()
-                            && context.records().rowsDecide())) { // a removal through the row raises it
+                    && !(meant && !record.live()
+                            ? context.claims().mayHaveEnded(record, incarnation)
+                            : record.incarnation() == incarnation)) {
 
                 replyTo.accept(NodeReply.NONE);
             } else if (meant && record.onlyFailedToStart()) {
@@ -62,7 +61,7 @@ record Terminations(
 
     /** Removes a child that no member runs, but only when no lost node can still run it. It does not start before. */
     private void removeUnhosted(ChildRecord record, Consumer<NodeReply> replyTo) {
-        Records.Condition condition = claims.clearance(record);
+        Condition condition = claims.clearance(record);
         long now = context.time().epochMillis();
         if (condition != null) {
             records.write(record, record.removed(null, now), condition, replyTo);
@@ -72,7 +71,7 @@ record Terminations(
             records.write(
                     record,
                     record.stopping(now),
-                    Records.Condition.hostIsGone(record),
+                    Condition.hostIsGone(record),
                     done -> replyTo.accept(NodeReply.RETRY));
         }
     }

@@ -7,8 +7,8 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.Objects;
 import java.util.UUID;
@@ -111,14 +111,14 @@ record Wakings(
 
     private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
         String node = context.directory().view().placementOf(spec);
-        if (node != null && record.phase() == Phase.PASSIVE && context.records().mayTakeAtOnce(record)) {
+        if (node != null && record.phase() == Phase.PASSIVE && context.claims().mayTakeAtOnce(record)) {
             // one statement instead of two; if the claim fails, the child sleeps on
             claims.claimAt(node, record, StartReason.WAKE, reply -> {});
             replyTo.accept(NodeReply.ok(record.incarnation()));
             return;
         }
         ChildRecord resumed = record.withSpec(spec).resumed(node, context.time().epochMillis());
-        records.write(record, resumed, Records.Condition.NONE, replyTo, outcome -> {
+        records.write(record, resumed, Condition.NONE, replyTo, outcome -> {
             if (!outcome.applied()) {
                 replyTo.accept(NodeReply.RETRY);
                 return;

@@ -39,7 +39,7 @@ public class GroupGuard extends Authority {
     private static final Duration STEADY = Duration.ofHours(1);
     private static final Duration WORST_CLOCK = Duration.ofDays(2);
 
-    final GroupRules rules;
+    public final GroupRules rules;
     final ListChanges changes;
     final GroupSetup setup;
     final Roles roles;
@@ -106,18 +106,18 @@ public class GroupGuard extends Authority {
     }
 
     private Standing.Rows aboutRows() {
-        if (setup.rows() == null) {
+        if (setup.mark() == null) {
             return Standing.Rows.UNWANTED;
         }
         return readyTerm == row.term() ? Standing.Rows.READY : Standing.Rows.WANTED;
     }
 
-    synchronized void readyIn(Group list) {
+    public synchronized void readyIn(Group list) {
         readyTerm = list.term();
     }
 
     /** Runs a step unless a later list is known. */
-    synchronized boolean inTermOf(Group list, BooleanSupplier step) {
+    public synchronized boolean inTermOf(Group list, BooleanSupplier step) {
         return row.isSameChange(list) && step.getAsBoolean();
     }
 
@@ -144,11 +144,9 @@ public class GroupGuard extends Authority {
                 trust.doubt();
             }
             if (newer.isRewritten() && row.lists(setup.id())) {
-                setup.wentBack(newer, "it had an earlier list of active nodes");
+                setup.records().wentBack(newer, "it had an earlier list of active nodes");
             }
-            if (setup.rows() != null) {
-                setup.rows().follow(newer, setup.id());
-            }
+            setup.records().follow(newer, setup.id());
             row = newer;
             proposal = null;
             waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
@@ -194,7 +192,7 @@ public class GroupGuard extends Authority {
     }
 
     /** How long the children of a dropped node may still run. */
-    synchronized long waitMillis() {
+    public synchronized long waitMillis() {
         return Math.max(0, waitUntilMillis - time.millis());
     }
 
@@ -272,7 +270,7 @@ public class GroupGuard extends Authority {
         }
     }
 
-    synchronized ListChanges.Members members() {
+    public synchronized ListChanges.Members members() {
         return new ListChanges.Members(
                 peers.values().stream()
                         .map(Announcement::standing)
@@ -348,7 +346,7 @@ public class GroupGuard extends Authority {
         comparisonProblem = problem;
     }
 
-    synchronized long doubts() {
+    public synchronized long doubts() {
         return trust.doubts();
     }
 

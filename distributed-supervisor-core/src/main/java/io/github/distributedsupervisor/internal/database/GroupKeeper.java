@@ -44,7 +44,7 @@ final class GroupKeeper {
     private final Successors successors;
     private final ListChanges changes;
     private final LoneOutage outage;
-    private final RowSwitch rowSwitch;
+    private final ListMark mark;
     private final Standby standby;
     private final Timer thread;
     private final Executor database;
@@ -77,7 +77,8 @@ final class GroupKeeper {
         this.thread = context.threads().ownThread("group");
         this.database = context.threads().ownThread("database");
         this.standby = new Standby(this, parts, guard);
-        this.rowSwitch = new RowSwitch(context, guard, this::wake);
+        ListMark.Factory wanted = guard.setup.mark();
+        this.mark = wanted == null ? ListMark.UNWANTED : wanted.create(context, guard, this::wake);
         this.records = new RecordCheck(context, guard, () -> {
             wake();
             parts.children().reconcile().run();
@@ -147,7 +148,7 @@ final class GroupKeeper {
                 announce();
                 checkOutage();
                 records.check(!parts.keeper().isSuspended());
-                rowSwitch.turn();
+                mark.turn();
             }
             guard.roles.report();
             again = busy;
@@ -183,7 +184,7 @@ final class GroupKeeper {
         Announced before = announced;
         announced = new Announced(self.row().term(), self.isListed(), guard.isAdmitted());
         if (announced.listed() != before.listed()) {
-            guard.setup.sync().dropUnsaved(); // a standby saves nothing, also not later
+            guard.setup.records().dropUnsaved(); // a standby saves nothing, also not later
         }
         if (announced.admitted() != before.admitted()) {
             context.directory().announceAnew();
@@ -277,15 +278,15 @@ final class GroupKeeper {
         if (row.marked() && guard.takeAcceptedLosses()) {
             guard.shortenWait(row.holdMillis());
         }
-        return rowSwitch.isComplete(self)
-                || rowSwitch.isOverdue()
+        return mark.isComplete(self)
+                || mark.isOverdue()
                 || (row.marked() && row.waitMillis() > row.holdMillis() && guard.waitMillis() == 0);
     }
 
     private boolean mayLeave() {
         return !works
                 && parts.children().areGone().getAsBoolean()
-                && (closes || context.records().storeReport().unsaved() == 0);
+                && (closes || context.upkeep().storeReport().unsaved() == 0);
     }
 
     /** The Hazelcast member has ended. Lets a standby take over as soon as the children have stopped. */
@@ -300,7 +301,7 @@ final class GroupKeeper {
     private void propose(Standing self, Set<String> nodes) {
         if (guard.propose(self.row(), nodes)) {
             Group changed = next(self.row(), nodes, self, guard.waitMillis() > 0, 0);
-            Group next = nodes.equals(self.row().nodes()) && rowSwitch.isComplete(self) ? changed.withMark() : changed;
+            Group next = nodes.equals(self.row().nodes()) && mark.isComplete(self) ? changed.withMark() : changed;
             call(() -> store.replace(self.row(), next), replaced -> {
                 if (replaced) {
                     guard.learn(next);
@@ -334,10 +335,12 @@ final class GroupKeeper {
     }
 
     private void writeAgain(Standing self, Group outdated) {
-        guard.setup.wentBack(
-                self.row(),
-                "it has lost or changed the list of active nodes of term "
-                        + self.row().term());
+        guard.setup
+                .records()
+                .wentBack(
+                        self.row(),
+                        "it has lost or changed the list of active nodes of term "
+                                + self.row().term());
         Set<String> nodes =
                 Objects.requireNonNullElse(self.proposal(), self.row().nodes());
         Group next = next(self.row(), nodes, self, true, 0).rewritten();

@@ -6,14 +6,11 @@ import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.store.RowRecords;
-import io.github.distributedsupervisor.internal.store.StoreSync;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -98,7 +95,7 @@ final class RecordCheck {
             return;
         }
         if (guard.waitMillis() > 0) {
-            guard.setup.rowsUnder(self.row()).ifPresent(RowRecords::repairSoon);
+            guard.setup.records().lookForReleased(self.row());
         }
         Consumer<Set<String>> compared =
                 guard.beginComparison(context.directory().members());
@@ -122,10 +119,7 @@ final class RecordCheck {
 
     private boolean compare(Consumer<Set<String>> compared) throws InterruptedException {
         try {
-            Optional<RowRecords> rows = guard.setup.rowsUnder(guard.standing().row());
-            int copied = rows.isPresent()
-                    ? rows.get().restore(new LinkedHashSet<>(ownPartitionsFirst()))
-                    : guard.setup.sync().compare(ownPartitionsFirst(), StoreSync.Rule.LATER_WINS);
+            int copied = guard.setup.records().compare(guard.standing().row(), ownPartitionsFirst());
             if (copied > 0) {
                 LOG.info("{} records of children restored from the store", copied);
             }
@@ -177,7 +171,7 @@ final class RecordCheck {
     private boolean setAside() throws Exception {
         long resignations = guard.resignations();
         guard.invalidateMap();
-        guard.setup.sync().takeOut(ownPartitionsFirst(), record -> aside.add(new Aside(record, resignations)));
+        guard.setup.records().takeOut(ownPartitionsFirst(), record -> aside.add(new Aside(record, resignations)));
         mapIsSetAside = true;
         return true;
     }
@@ -187,7 +181,7 @@ final class RecordCheck {
         mapIsSetAside = false;
         for (Aside each = aside.peek(); each != null; each = aside.peek()) {
             if (each.resignations() == guard.resignations()) {
-                guard.setup.sync().putBack(each.record());
+                guard.setup.records().putBack(each.record());
             }
             aside.remove();
         }
@@ -210,7 +204,7 @@ final class RecordCheck {
     }
 
     private boolean clear() {
-        guard.setup.sync().clearMap();
+        guard.setup.records().clearMap();
         guard.invalidateMap();
         mapIsRecent();
         return true;

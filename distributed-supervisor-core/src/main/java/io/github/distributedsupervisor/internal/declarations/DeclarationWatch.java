@@ -10,7 +10,6 @@ import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
@@ -245,7 +244,7 @@ public final class DeclarationWatch {
     }
 
     private CompletableFuture<@Nullable ChildRecord> read(String name) {
-        return context.threads().timer().limit(context.records().read(name), READ_MILLIS);
+        return context.threads().timer().limit(context.lookup().read(name), READ_MILLIS);
     }
 
     private void examined(String name, boolean settled, @Nullable Throwable failure) {
@@ -276,9 +275,7 @@ public final class DeclarationWatch {
                                 return apply(record, change);
                             }
                             report(name, verdict.finding());
-                            if (record.phase() == Phase.PASSIVE
-                                    && context.records().rowsDecide()
-                                    && watched.size() > MOST_LISTED) {
+                            if (context.lookup().sleeping().includes(record) && watched.size() > MOST_LISTED) {
                                 watched.remove(name); // there can be millions of them
                                 findings.remove(name);
                             }

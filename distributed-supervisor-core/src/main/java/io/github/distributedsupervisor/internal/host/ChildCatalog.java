@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,19 +29,15 @@ public final class ChildCatalog {
     private volatile Predicate<String> coordinatedHere = name -> false;
 
     private volatile Consumer<String> onRest = name -> {};
-    private volatile Supplier<Optional<SleepingChildren>> sleeping = Optional::empty;
+    /** Counts and lists the sleeping children that the nodes do not. */
+    private final Supplier<SleepingChildren> sleeping;
 
-    /** Sets who counts and lists the sleeping children, when the nodes do not. */
-    public void leavesSleepingTo(Supplier<Optional<SleepingChildren>> table) {
-        sleeping = table;
+    ChildCatalog(Supplier<SleepingChildren> sleeping) {
+        this.sleeping = sleeping;
     }
 
     private boolean isListed(ChildRecord record) {
-        return record.phase() != Phase.PASSIVE || sleeping.get().isEmpty();
-    }
-
-    private Map<String, Long> sleepingByType() {
-        return sleeping.get().map(SleepingChildren::counts).orElse(Map.of());
+        return !sleeping.get().includes(record);
     }
 
     /**
@@ -107,13 +102,13 @@ public final class ChildCatalog {
 
     public ChildCounts counts() {
         Map<String, Map<ChildStatus, Long>> inTable = new HashMap<>();
-        sleepingByType().forEach((type, count) -> inTable.put(type, Map.of(ChildStatus.PASSIVE, count)));
+        sleeping.get().counts().forEach((type, count) -> inTable.put(type, Map.of(ChildStatus.PASSIVE, count)));
         return hosted.counts().plus(elsewhere.counts()).plus(new ChildCounts(inTable));
     }
 
     /** Leaves out the sleeping children of the table if the listing has a condition on the names. */
     public long total(Listing listing) {
-        long inTable = sleepingByType().entrySet().stream()
+        long inTable = sleeping.get().counts().entrySet().stream()
                 .filter(each -> listing.anyName() && listing.fits(each.getKey(), ChildStatus.PASSIVE))
                 .mapToLong(Map.Entry::getValue)
                 .sum();

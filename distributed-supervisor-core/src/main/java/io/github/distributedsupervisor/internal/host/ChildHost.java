@@ -16,7 +16,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -45,11 +45,11 @@ public class ChildHost implements Host, ProcessOwner {
 
     public final ChildEvents events;
     final DueRuns dueRuns;
-    final RecordChanges records;
+    final RecordSaves records;
 
     private final HostParts parts;
     private final Time time;
-    private final HostedChildren children = new HostedChildren();
+    private final HostedChildren children;
     private final SharedSpace mailboxSpace;
     private final RecordWriter writer;
     private final ConfirmedChanges confirmed;
@@ -63,6 +63,7 @@ public class ChildHost implements Host, ProcessOwner {
         Settings settings = parts.settings();
         this.parts = parts;
         this.records = parts.records();
+        this.children = new HostedChildren(new ChildCatalog(records::sleeping));
         this.time = parts.time();
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,14 +19,14 @@ final class ConfirmedChanges {
     private static final long STORE_RETRY_MILLIS = 500;
 
     private final ChildHost host;
-    private final RecordChanges records;
+    private final RecordSaves records;
     private final ControlThread threads;
     private final boolean insistsOnBackups;
     private final Supplier<CompletableFuture<@Nullable Void>> confirmation;
 
     ConfirmedChanges(
             ChildHost host,
-            RecordChanges records,
+            RecordSaves records,
             ControlThread threads,
             boolean insistsOnBackups,
             Supplier<CompletableFuture<@Nullable Void>> confirmation) {
@@ -112,12 +112,7 @@ final class ConfirmedChanges {
      * the change may be lost.
      */
     private void confirm(Checkpoint where, CompletableFuture<Checkpoint> written) {
-        if (where == Checkpoint.STORED && records.rowsDecide()) {
-            written.complete(where);
-            return;
-        }
-        confirmation
-                .get()
+        records.whenConfirmed(where == Checkpoint.STORED, confirmation)
                 .whenCompleteAsync(
                         (confirmed, failure) -> {
                             if (failure == null) {

@@ -60,7 +60,7 @@ public final class DueRuns {
     }
 
     private boolean announces(HostedChild child) {
-        return host.records.rowsDecide() && announcing.test(child.record());
+        return announcing.test(child.record()) && BetweenRuns.is(host.records.betweenRuns(child.record()));
     }
 
     /** Sets the alarm for the next run. Called when a child begins to handle messages and when its runs change. */

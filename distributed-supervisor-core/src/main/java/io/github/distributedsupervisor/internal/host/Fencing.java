@@ -2,10 +2,11 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fencing {
 
-    private final RecordChanges records;
+    private final RecordSaves records;
     private final ChildCatalog catalog;
     private final ControlThread threads;
     private boolean on;
@@ -31,7 +32,7 @@ public final class Fencing {
         void forget(String name);
     }
 
-    Fencing(RecordChanges records, ChildCatalog catalog, ControlThread threads) {
+    Fencing(RecordSaves records, ChildCatalog catalog, ControlThread threads) {
         this.records = records;
         this.catalog = catalog;
         this.threads = threads;
@@ -53,27 +54,28 @@ public final class Fencing {
 
     /** Keeps the state with which a fenced child has stopped. */
     void keep(HostedChild child, byte @Nullable [] state) {
-        // a caller may repeat what a durable child has not confirmed, so its state must not be merged
-        if (state != null && !(records.rowsDecide() && child.process().isDurable())) {
-            Objects.requireNonNull(keeper).keep(child.record(), state);
+        byte[] kept = records.stateToMerge(state, child.process().isDurable());
+        if (kept != null) {
+            Objects.requireNonNull(keeper).keep(child.record(), kept);
         }
     }
 
-    /** A row accepts the last change of a dropped host. The other nodes then get its state, and need not wait. */
+    /** Gives the other nodes the last change of a fenced child, if the records accept that from a dropped host. */
     void release(HostedChild child, UnaryOperator<ChildRecord> change) {
-        if (records.rowsDecide() && child.record().spec().restart() != Restart.TEMPORARY && child.supersede()) {
+        if (child.record().spec().restart() != Restart.TEMPORARY && child.supersede()) {
             child.inTurn(() -> {
                 ChildRecord released = Registry.resultOf(child.record(), change.apply(child.record()));
-                child.recorded(released, catalog);
-                // not through the map, so that this node learns whether the next instance has the state
-                var unused = records.whenStored(released)
-                        .thenAcceptAsync(
-                                stored -> {
-                                    if (stored) {
-                                        Objects.requireNonNull(keeper).forget(child.name);
-                                    }
-                                },
-                                threads.control());
+                CompletableFuture<Boolean> saved = records.releaseAfterFencing(released);
+                if (saved != null) {
+                    child.recorded(released, catalog);
+                    var unused = saved.thenAcceptAsync(
+                            stored -> {
+                                if (stored) {
+                                    Objects.requireNonNull(keeper).forget(child.name);
+                                }
+                            },
+                            threads.control());
+                }
                 child.turnIsOver();
             });
         }

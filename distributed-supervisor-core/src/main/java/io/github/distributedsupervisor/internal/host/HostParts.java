@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param processes creates the process for a record, without starting it
  */
 public record HostParts(
-        RecordChanges records,
+        RecordSaves records,
         BiFunction<String, NodeRequest, CompletableFuture<?>> peers,
         BiFunction<ChildRecord, Mailbox, RunningChild> processes,
         Node node,

@@ -12,12 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** The children that are on this node, by name. They come and go on the control thread; any thread may read them. */
 final class HostedChildren {
 
-    final ChildCatalog catalog = new ChildCatalog();
+    final ChildCatalog catalog;
     /** The children that go to sleep when they are idle. */
     final Map<String, HostedChild> maySleep = new ConcurrentHashMap<>();
 
     private final Map<String, HostedChild> children = new ConcurrentHashMap<>();
     private final PastInstances pastInstances = new PastInstances();
+
+    HostedChildren(ChildCatalog catalog) {
+        this.catalog = catalog;
+    }
 
     @Nullable
     HostedChild find(String name) {

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,21 +19,18 @@ public final class IdleChildren {
 
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 3;
 
-    /** An estimate for the objects of a child that is awake, and for the copies of its state. */
-    private static final long CHILD_BYTES = 4_000;
-
-    private static final int COPIES = 5;
+    private static final long LEAST_CHILD_BYTES = 4_000;
     private static final long LEAST_IDLE_MILLIS = 500;
 
     private final Collection<HostedChild> maySleep;
-    private final RecordChanges records;
+    private final RecordSaves records;
     private final Predicate<HostedChild> hasRunSoon;
     private boolean told;
     private volatile long room = Long.MAX_VALUE;
 
     private record Idle(HostedChild child, long millis) {}
 
-    IdleChildren(Collection<HostedChild> maySleep, RecordChanges records, Predicate<HostedChild> hasRunSoon) {
+    IdleChildren(Collection<HostedChild> maySleep, RecordSaves records, Predicate<HostedChild> hasRunSoon) {
         this.maySleep = maySleep;
         this.hasRunSoon = hasRunSoon;
         this.records = records;
@@ -55,12 +52,12 @@ public final class IdleChildren {
             long idleMillis = now - child.touchedMillis;
             if (idleMillis >= child.record().spec().passivateMillis() && hasNothingToDo(child)) {
                 sleepy.add(child);
-            } else if (records.rowsDecide() && !child.leaving()) {
-                bytes += bytesOf(child);
+            } else if (!child.leaving() && records.freedBySleep(child.record()) > 0) {
+                bytes += records.freedBySleep(child.record());
                 early.add(new Idle(child, idleMillis));
             }
         }
-        room = MOST_BYTES / Math.max(CHILD_BYTES, bytes / Math.max(1, early.size()));
+        room = MOST_BYTES / Math.max(LEAST_CHILD_BYTES, bytes / Math.max(1, early.size()));
         makeRoom(bytes - MOST_BYTES / 2, early, sleepy);
         return sleepy;
     }
@@ -80,13 +77,9 @@ public final class IdleChildren {
         for (Idle each : candidates) {
             if (missing > 0 && each.millis() >= LEAST_IDLE_MILLIS && hasNothingToDo(each.child())) {
                 sleepy.add(each.child());
-                missing -= bytesOf(each.child());
+                missing -= records.freedBySleep(each.child().record());
             }
         }
-    }
-
-    private static long bytesOf(HostedChild child) {
-        return CHILD_BYTES + (long) COPIES * child.record().bytes();
     }
 
     private boolean hasNothingToDo(HostedChild child) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class RecordRepair {
     public void handOff(ChildRecord record) {
         boolean putAway = context.directory().view().readyNodes().isEmpty(); // then the store has a newer state
         if (!putAway && children.renounce(record)) {
-            context.records()
+            context.saves()
                     .compareAndSet(
                             record, record.released(null, null, context.time().epochMillis()));
         }
@@ -37,15 +38,16 @@ public final class RecordRepair {
 
     /** Writes the record of a child of this node again, unless a newer instance exists. */
     public void rewriteRecord(String name, long incarnation) {
-        if (asksRow(name)) {
-            return;
-        }
-        HostedChild child = children.find(name);
-        if (child == null || !child.settled() || child.record().incarnation() != incarnation) {
-            return;
-        }
-        context.records()
-                .readUntilAnswered(name)
+        verify(name, child -> {
+            if (child.record().incarnation() == incarnation) {
+                readAndRewrite(child, incarnation);
+            }
+        });
+    }
+
+    private void readAndRewrite(HostedChild child, long incarnation) {
+        context.lookup()
+                .readUntilAnswered(child.name)
                 .whenCompleteAsync(
                         (record, failure) -> {
                             if (failure == null
@@ -76,44 +78,37 @@ public final class RecordRepair {
      * Stops the child if the record is that of another instance.
      */
     public void continueAs(ChildRecord record) {
-        if (asksRow(record.name())) {
-            return;
-        }
-        HostedChild child = children.find(record.name());
-        if (child == null || !child.settled() || child.record().incarnation() >= record.incarnation()) {
-            return;
-        }
-        if (!writer.adopt(child, record)) {
-            life.stopReplaced(child);
-        }
+        verify(record.name(), child -> {
+            if (child.record().incarnation() < record.incarnation() && !writer.adopt(child, record)) {
+                life.stopReplaced(child);
+            }
+        });
     }
 
     /** Stops a child of this node whose record names another instance. */
     public void stopObsolete(String name, long incarnation) {
-        if (asksRow(name)) {
-            return;
-        }
+        verify(name, child -> {
+            if (child.record().incarnation() == incarnation) {
+                life.stopReplaced(child);
+            }
+        });
+    }
+
+    /** Repairs a settled child if its entry is the valid record. Otherwise stops it if that record names another node. */
+    private void verify(String name, Consumer<HostedChild> repair) {
         HostedChild child = children.find(name);
-        if (child != null && child.settled() && child.record().incarnation() == incarnation) {
-            life.stopReplaced(child);
+        if (child != null) {
+            context.saves()
+                    .verifyOwnership(
+                            child.record(),
+                            () -> ifSettled(child, repair),
+                            () -> context.threads().control().execute(() -> ifSettled(child, life::stopReplaced)));
         }
     }
 
-    /** If the rows decide, a difference in the map is only a reason to ask them. Returns whether they do. */
-    private boolean asksRow(String name) {
-        HostedChild child = children.find(name);
-        if (child == null || !context.records().rowsDecide()) {
-            return false;
+    private static void ifSettled(HostedChild child, Consumer<HostedChild> action) {
+        if (child.settled()) {
+            action.accept(child);
         }
-        var unused = context.records()
-                .isReplaced(child.record())
-                .thenAcceptAsync(
-                        replaced -> {
-                            if (replaced && child.settled()) {
-                                life.stopReplaced(child);
-                            }
-                        },
-                        context.threads().control());
-        return true;
     }
 }

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.RecordChanges;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.function.UnaryOperator;
@@ -19,10 +19,10 @@ final class RecordWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
 
     private final ChildHost host;
-    private final RecordChanges records;
+    private final RecordSaves records;
     private final ControlThread threads;
 
-    RecordWriter(ChildHost host, RecordChanges records, ControlThread threads) {
+    RecordWriter(ChildHost host, RecordSaves records, ControlThread threads) {
         this.host = host;
         this.records = records;
         this.threads = threads;

@@ -110,7 +110,7 @@ public final class UnsavedStates implements Fencing.Keeper {
         kept.values().stream()
                 .filter(each -> each.record().spec().restart() != Restart.TEMPORARY)
                 .filter(each -> now - each.sinceMillis() < SAVED_MILLIS)
-                .forEach(each -> context.records()
+                .forEach(each -> context.saves()
                         .saveState(each.record(), each.state(), context.time().epochMillis()));
     }
 
@@ -130,7 +130,7 @@ public final class UnsavedStates implements Fencing.Keeper {
                 forget(name);
                 continue;
             }
-            context.records()
+            context.lookup()
                     .read(name)
                     .whenCompleteAsync(
                             (record, failure) -> {

@@ -8,8 +8,8 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
-import io.github.distributedsupervisor.internal.records.RecordStoreException;
-import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class RegistryWhereabouts implements Whereabouts {
 
     private final NodeDirectory directory;
-    private final Records records;
+    private final RecordLookup records;
     private final ChildHost host;
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
@@ -30,7 +30,7 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     public RegistryWhereabouts(
             NodeDirectory directory,
-            Records records,
+            RecordLookup records,
             ChildHost host,
             ChildTypes types,
             BooleanSupplier cutOff,
@@ -85,15 +85,15 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     private CompletableFuture<Found> interpret(String name, @Nullable ChildRecord record, boolean creates) {
         if (record == null || !record.live()) {
-            // only the coordinator knows whether a record is still in the store, or was removed from the map
-            boolean uncertain = record == null
-                    && (directory.coordinatorOf(name) != null
-                            || records.sleeping().isPresent());
-            String shortage = uncertain && !records.mayTakeAtOnce(null) ? directory.shortage() : null;
+            Search search =
+                    record == null ? records.searchWithoutHint(directory.coordinatorOf(name) != null) : Search.NOWHERE;
+            String shortage = search == Search.IN_WHOLE_CLUSTER ? directory.shortage() : null;
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return uncertain || (creates && types.startsOnDemand(name)) ? wake(name, creates) : ended(record);
+            return search != Search.NOWHERE || (creates && types.startsOnDemand(name))
+                    ? wake(name, creates)
+                    : ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {
             return wake(name, creates);
@@ -178,7 +178,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
             return CompletableFuture.completedFuture(Found.NOTHING);
         }
-        return (records.isStored() ? records.whenStored(tombstone) : CompletableFuture.completedFuture(true))
+        return records.whenFinal(tombstone)
                 .thenApplyAsync(
                         stored -> stored ? Found.ended(tombstone.state()) : Found.delayed("its end is not stored yet"),
                         Runnable::run);
@@ -189,18 +189,11 @@ public final class RegistryWhereabouts implements Whereabouts {
             String node = reply.host();
             return node == null ? Found.ON_ITS_WAY : Found.at(node);
         }
-        return isOutage(reply)
+        ChildFailure failure = reply.failure();
+        return failure != null && records.isOutage(failure)
                 ? Found.delayed(String.valueOf(reply.text()))
                 : Found.refused(
                         (types.startsOnDemand(name) ? "did not start with its first message: " : "cannot be found: ")
                                 + reply.text());
-    }
-
-    /** A message waits for the database as it waits for a node. */
-    private boolean isOutage(NodeReply reply) {
-        ChildFailure failure = reply.failure();
-        return failure != null
-                && failure.type().equals(RecordStoreException.class.getName())
-                && records.sleeping().isPresent();
     }
 }

@@ -33,7 +33,6 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -63,7 +62,10 @@ public class NodeParts {
     public final ChildQueries queries;
     public final Auditor auditor;
     final Timer leaseThread;
-    private final NodeContext context;
+    final Claims claims;
+    final Assignments assignments;
+    final ChildHost host;
+    final NodeContext context;
 
     /** See {@link NodeForRows#found}. */
     volatile Predicate<List<ChildRecord>> onSleeping = records -> false;
@@ -79,19 +81,25 @@ public class NodeParts {
             Consumer<Consumer<NodeReply>> drainAsAsked,
             Consumer<Consumer<NodeReply>> undrainAsAsked) {
         this.context = context;
+        this.host = host;
         NodeDirectory directory = context.directory();
         Authority guard = context.guard();
         Threads threads = context.threads();
         Time time = context.time();
         this.restored = new RestoredPartitions(
-                context.records(), directory.partitions(), time, threads.store(), guard.standing() != null);
+                context.records(),
+                directory.partitions(),
+                time,
+                threads.store(),
+                context.saves().isStored(),
+                guard.standing() != null);
         CoordinatedRecords records = new CoordinatedRecords(context);
         UnsavedStates unsaved = host.newUnsavedStates(context);
         this.checks = new Checks(time, directory.partitions().count());
         Arrivals arrivals = new Arrivals(threads);
         TakenNames taken = takenNames(context.settings(), directory.partitions());
-        Claims claims = new Claims(context, types, records, host, unsaved, arrivals);
-        Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
+        this.claims = new Claims(context, types, records, host, unsaved, arrivals);
+        this.assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
         Coordinator coordinator = new Coordinator(context, types, records, restored, host, claims, taken, assignments);
         ChildDifferences differences = new ChildDifferences(host, directory);
@@ -154,12 +162,7 @@ public class NodeParts {
                 new AuditRequestHandler(assignments, queries, checks),
                 queries);
         this.merge = new SplitMerge(context, host, unsaved, keeper);
-        if (context.records() instanceof SwitchedRecords switched) {
-            switched.rows()
-                    .attach(new NodeForRows(
-                            context, host, assignments, claims, checks, found -> onSleeping.test(found)));
-            host.catalog().leavesSleepingTo(switched::sleeping);
-        }
+
         coordinator.onMissingRecord(checks::all);
         directory.onChange(checks::all);
         directory.onGone(host::forgetSender);
@@ -178,7 +181,7 @@ public class NodeParts {
         return new TakenNames(
                 SWEEPS_WITHOUT_RECORD * settings.sweepInterval().toMillis(),
                 partitions::partitionOf,
-                () -> !context.records().rowsDecide());
+                () -> !context.records().evictsEntries());
     }
 
     /**

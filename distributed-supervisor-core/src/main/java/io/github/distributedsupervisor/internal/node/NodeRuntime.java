@@ -360,7 +360,7 @@ final class NodeRuntime implements LocalNode {
     /** Describes this node for operators. */
     @Override
     public NodeReport report() {
-        return node.queries.report(drained, context.records().storeReport());
+        return node.queries.report(drained, context.upkeep().storeReport());
     }
 
     @Override
@@ -434,8 +434,8 @@ final class NodeRuntime implements LocalNode {
     }
 
     private void saveRest() {
-        awaitWhile(() -> context.records().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
-        long unsaved = context.records().storeReport().unsaved();
+        awaitWhile(() -> context.upkeep().storeReport().unsaved() > 0, LAST_SAVES_MILLIS);
+        long unsaved = context.upkeep().storeReport().unsaved();
         if (unsaved > 0) {
             LOG.error(
                     "the store does not have the last changes of {} children; they are lost if all nodes end before one of them"

@@ -14,12 +14,14 @@ import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.QuorumGuard;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.memory.StoreSync;
+import io.github.distributedsupervisor.internal.records.migration.SwitchedRecords;
+import io.github.distributedsupervisor.internal.records.rows.RowNode;
+import io.github.distributedsupervisor.internal.records.rows.RowRecords;
+import io.github.distributedsupervisor.internal.records.rows.RowRules;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
-import io.github.distributedsupervisor.internal.store.MapRecords;
-import io.github.distributedsupervisor.internal.store.RowRecords;
-import io.github.distributedsupervisor.internal.store.RowRules;
-import io.github.distributedsupervisor.internal.store.StoreSync;
-import io.github.distributedsupervisor.internal.store.SwitchedRecords;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
@@ -31,10 +33,15 @@ import java.util.function.Function;
 record Ownership(Authority guard, Records records) {
 
     static Ownership of(
-            SupervisorAssembly.Plan plan, Registry map, Threads threads, ClusterTime time, EventDispatcher events) {
+            SupervisorAssembly.Plan plan,
+            Registry map,
+            Threads threads,
+            ClusterTime time,
+            EventDispatcher events,
+            RowNode node) {
         Settings settings = plan.settings();
         Lease lease = new Lease(settings.lease(), time.clock(), plan.hazelcast().getLifecycleService()::isRunning);
-        Function<ChildStore, StoreSync.Setup> setupOf = store -> new StoreSync.Setup(
+        Function<ChildStore, StoreSetup> setupOf = store -> new StoreSetup(
                 store,
                 threads.store(),
                 threads.timer(),
@@ -49,7 +56,7 @@ record Ownership(Authority guard, Records records) {
                     new MapRecords(map, sync, threads.control()));
         }
         String id = GroupSetup.newId(NodeIdentity.addressOf(map.localMember()));
-        StoreSync.Setup store = setupOf.apply(database.fencedFor(id));
+        StoreSetup store = setupOf.apply(database.fencedFor(id));
         StoreSync sync = new StoreSync(map, store);
         MapRecords inMap = new MapRecords(map, sync, threads.control());
         SwitchedRecords switched = database.rowsFor(id)
@@ -57,14 +64,15 @@ record Ownership(Authority guard, Records records) {
                         table,
                         new RowRules(),
                         threads.store(),
-                        settings.sweepInterval().toMillis()))
-                .map(rows -> new SwitchedRecords(inMap, new RowRecords(map, store, rows), threads.timer()))
+                        settings.sweepInterval().toMillis(),
+                        node))
+                .map(rows -> new SwitchedRecords(map, inMap, sync, new RowRecords(map, store, rows), threads.timer()))
                 .orElse(null);
         Path locks = database.lockDirectory();
         GroupSetup setup = new GroupSetup(
                 id,
                 database.openGroup(),
-                sync,
+                switched == null ? sync : switched,
                 switched,
                 locks == null ? Successors.NONE : new LockFiles(locks),
                 database.toleranceMillis(),

@@ -106,7 +106,7 @@ final class RecordConversion {
             return;
         }
         String name = round.next();
-        context.records()
+        context.lookup()
                 .read(name)
                 .thenComposeAsync(this::convert, thread)
                 .whenCompleteAsync(
@@ -144,7 +144,7 @@ final class RecordConversion {
             return CompletableFuture.completedFuture(false);
         }
         return record.host() == null
-                ? context.records()
+                ? context.saves()
                         .compareAndSet(record, change.apply(record))
                         .thenApplyAsync(outcome -> outcome.applied(), thread)
                 : host.changeIfRunning(record.name(), change);

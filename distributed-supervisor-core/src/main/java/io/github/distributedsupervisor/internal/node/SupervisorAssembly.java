@@ -69,6 +69,8 @@ public final class SupervisorAssembly {
 
     private static final Logger LOG = LoggerFactory.getLogger(SupervisorAssembly.class);
 
+    private static final long HEAP_MILLIS = 5_000;
+
     private SupervisorAssembly() {}
 
     /** What the user has configured with the builder. */
@@ -132,12 +134,19 @@ public final class SupervisorAssembly {
                 threads.control(),
                 threads.timer(),
                 closed::get);
-        Ownership ownership = Ownership.of(plan, registry, threads, time, events);
+        AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
+        Ownership ownership = Ownership.of(
+                plan,
+                registry,
+                threads,
+                time,
+                events,
+                new NodeForRows(() -> Objects.requireNonNull(runtime.get()).node));
         Authority guard = ownership.guard();
         Records records = ownership.records();
-        HeapWarning.watch(registry, records, threads);
+        threads.timer().on(threads.readers()).repeat(HEAP_MILLIS, HEAP_MILLIS, records::checkHeap);
         NodeEvents nodeEvents = nodeEvents(plan, maps, events, threads, closed);
-        AtomicReference<NodeRuntime> runtime = new AtomicReference<>();
+
         if (settings.quorum().isOn()) {
             RecordMergePolicy.expectQuorum(hazelcast);
         }

@@ -48,10 +48,10 @@ final class CompareAndSet
 
     /** @param update null to delete the record */
     CompareAndSet(@Nullable ChildRecord expected, @Nullable ChildRecord update) {
-        this(expected, update, Records.Condition.NONE);
+        this(expected, update, Condition.NONE);
     }
 
-    CompareAndSet(@Nullable ChildRecord expected, @Nullable ChildRecord update, Records.Condition condition) {
+    CompareAndSet(@Nullable ChildRecord expected, @Nullable ChildRecord update, Condition condition) {
         this.expectedRevision = expected == null ? ABSENT : expected.revision();
         this.expectedChange = expected == null ? null : expected.changeId();
         this.update = update == null ? null : new RecordValue(update);

@@ -85,15 +85,14 @@ final class GridRecords {
      * Changes a record with {@link CompareAndSet}. If the answer is lost, reads the record to find out whether the
      * change was applied.
      */
-    CompletableFuture<Outcome> change(@Nullable ChildRecord expected, ChildRecord update, Records.Condition condition) {
+    CompletableFuture<Outcome> change(@Nullable ChildRecord expected, ChildRecord update, Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         change(expected, update, condition, result, false);
         return result;
     }
 
     /** Creates a new record. Fails when the member that should keep it does not have this library. */
-    CompletableFuture<Outcome> create(
-            @Nullable ChildRecord previous, ChildRecord created, Records.Condition condition) {
+    CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         change(previous, created, condition, result, true);
         return result;
@@ -102,7 +101,7 @@ final class GridRecords {
     private void change(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Records.Condition condition,
+            Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail) {
         CompareAndSet change = new CompareAndSet(expected, update, condition);
@@ -121,7 +120,7 @@ final class GridRecords {
     private void settle(
             @Nullable ChildRecord expected,
             ChildRecord update,
-            Records.Condition condition,
+            Condition condition,
             CompletableFuture<Outcome> result,
             boolean mayFail,
             @Nullable Throwable refusal) {

@@ -93,7 +93,7 @@ public final class Registry {
      * record to find out whether the change was applied.
      */
     public CompletableFuture<Outcome> compareAndSet(
-            @Nullable ChildRecord expected, ChildRecord update, Records.Condition condition) {
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
         return grid.change(expected, update, condition);
     }
 
@@ -106,8 +106,7 @@ public final class Registry {
      * Creates the record of a new child. The future fails with a {@link RecordStoreException} when the member
      * that should keep the record does not have this library.
      */
-    public CompletableFuture<Outcome> create(
-            @Nullable ChildRecord previous, ChildRecord created, Records.Condition condition) {
+    public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         grid.create(previous, created, condition)
                 .whenCompleteAsync(

@@ -25,7 +25,7 @@ public interface BatchStore extends ChildStore {
             return new Version(child.incarnation(), child.revision(), child.removed());
         }
 
-        static Version of(ChildRecord record) {
+        public static Version of(ChildRecord record) {
             return new Version(record.incarnation(), record.revision(), !record.live());
         }
 

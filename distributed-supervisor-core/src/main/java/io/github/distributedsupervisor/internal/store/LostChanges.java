@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Notices that the store went back in time, as after the restore of a backup or a failover to a replica that was behind.
  * A version never decreases, so it is enough to look again at a few rows whose saves were confirmed. Any thread.
  */
-final class LostChanges {
+public final class LostChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(LostChanges.class);
 
@@ -60,14 +60,14 @@ final class LostChanges {
     private record Loss(String problem, long millis) {}
 
     /** @param holdsAll whether the nodes have the records of all children in memory */
-    LostChanges(String node, Time time, Consumer<String> listener, boolean holdsAll) {
+    public LostChanges(String node, Time time, Consumer<String> listener, boolean holdsAll) {
         this.holdsAll = holdsAll;
         this.node = node;
         this.time = time;
         this.listener = listener;
     }
 
-    synchronized void saved(ChildRecord record) {
+    public synchronized void saved(ChildRecord record) {
         confirmed.remove(record.name());
         confirmed.put(record.name(), new Confirmed(record.name(), Version.of(record), checks, time.epochMillis()));
         if (confirmed.size() > REMEMBERED) {
@@ -114,7 +114,7 @@ final class LostChanges {
         }
     }
 
-    synchronized void found(String evidence) {
+    public synchronized void found(String evidence) {
         count++;
         confirmed.clear();
         if (last != null && time.millis() - last.millis() < SAME_LOSS_MILLIS) {
@@ -131,20 +131,20 @@ final class LostChanges {
         listener.accept(problem);
     }
 
-    synchronized boolean isRecent() {
+    public synchronized boolean isRecent() {
         return needsWriteBack() || (last != null && time.millis() - last.millis() < STATUS_MILLIS);
     }
 
-    synchronized long count() {
+    public synchronized long count() {
         return count;
     }
 
     /** Takes the {@link #count} from before the records were written back. */
-    synchronized void writtenBack(long before) {
+    public synchronized void writtenBack(long before) {
         writtenBack = before;
     }
 
-    synchronized boolean needsWriteBack() {
+    public synchronized boolean needsWriteBack() {
         return writtenBack != count;
     }
 

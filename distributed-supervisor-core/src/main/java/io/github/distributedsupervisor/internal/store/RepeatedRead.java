@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a read while the cluster changes. A failure of the database ends it, so that the caller learns the cause. */
 @SuppressWarnings("FutureReturnValueIgnored") // each attempt completes the result or plans the next one
-record RepeatedRead(
+public record RepeatedRead(
         Supplier<CompletableFuture<@Nullable ChildRecord>> read,
         Timer timer,
         CompletableFuture<@Nullable ChildRecord> result) {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    static CompletableFuture<@Nullable ChildRecord> of(
+    public static CompletableFuture<@Nullable ChildRecord> of(
             Supplier<CompletableFuture<@Nullable ChildRecord>> read, Timer timer) {
         CompletableFuture<@Nullable ChildRecord> result = new CompletableFuture<>();
         new RepeatedRead(read, timer, result).attempt();

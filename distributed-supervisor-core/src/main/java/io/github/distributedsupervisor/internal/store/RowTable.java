@@ -20,7 +20,7 @@ public interface RowTable {
     /**
      * What a statement writes.
      *
-     * @param dueAt see {@link RowRules#dueAt}
+     * @param dueAt see {@code RowRules#dueAt}
      */
     record Row(StoredChild child, long dueAt) {}
 
@@ -36,11 +36,11 @@ public interface RowTable {
     record Head(String name, long incarnation, long revision, long dueAt) {
 
         /** Comes before all rows that are due at this time or later. */
-        static Head before(long dueAt) {
+        public static Head before(long dueAt) {
             return new Head("", 0, 0, dueAt);
         }
 
-        Head withDueAt(long newDueAt) {
+        public Head withDueAt(long newDueAt) {
             return new Head(name, incarnation, revision, newDueAt);
         }
     }
@@ -52,7 +52,7 @@ public interface RowTable {
      */
     record Count(Map<String, Long> byType, String last) {
 
-        long total() {
+        public long total() {
             return byType.values().stream().mapToLong(Long::longValue).sum();
         }
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Calls a {@link ChildStore} with a time limit. After the limit the caller gets a failure, and only the thread of the
  * call still waits.
  */
-final class StoreCalls {
+public final class StoreCalls {
 
     /**
      * When a call that hangs is interrupted. This is much later than its time limit, because an interruption can close
@@ -39,7 +39,7 @@ final class StoreCalls {
      * @param threads run the calls; when all of them are busy, further calls fail at once
      * @param timer ends the wait for calls that hang, and interrupts them
      */
-    StoreCalls(ChildStore store, Executor threads, Timer timer) {
+    public StoreCalls(ChildStore store, Executor threads, Timer timer) {
         this.store = store;
         this.threads = threads;
         this.timer = timer;
@@ -48,7 +48,7 @@ final class StoreCalls {
     /**
      * @param then receives the result or the failure, exactly once, on any thread
      */
-    <T> void call(
+    public <T> void call(
             long limitMillis,
             Function<ChildStore, @Nullable T> action,
             BiConsumer<@Nullable T, @Nullable Throwable> then) {

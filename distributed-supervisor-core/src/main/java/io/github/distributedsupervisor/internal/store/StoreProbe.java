@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Finds out whether a store answers, with a small request. While it does not, the request is repeated. Any thread; the
  * listener is called without a lock.
  */
-final class StoreProbe {
+public final class StoreProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreProbe.class);
 
@@ -45,7 +45,7 @@ final class StoreProbe {
     private long backMillis;
 
     /** Why the store does not answer, and since when. */
-    record Outage(Throwable cause, long sinceMillis) {}
+    public record Outage(Throwable cause, long sinceMillis) {}
 
     /** Gets the results of the checks. */
     interface Listener {
@@ -58,7 +58,7 @@ final class StoreProbe {
     }
 
     /** @param node this node, for the log */
-    StoreProbe(String node, StoreCalls calls, Time time, Listener listener) {
+    public StoreProbe(String node, StoreCalls calls, Time time, Listener listener) {
         this.node = node;
         this.calls = calls;
         this.time = time;
@@ -73,7 +73,7 @@ final class StoreProbe {
      * with the failure, or with null when the store answers. While the store hangs, most calls get the last failure at
      * once, so that not each of them blocks a thread.
      */
-    CompletableFuture<@Nullable Throwable> ask() {
+    public CompletableFuture<@Nullable Throwable> ask() {
         CompletableFuture<@Nullable Throwable> answer = new CompletableFuture<>();
         synchronized (this) {
             if (questions.isEmpty() && isTooEarly()) {
@@ -167,12 +167,12 @@ final class StoreProbe {
     }
 
     /** Notes that the store has answered another call. */
-    synchronized void heard() {
+    public synchronized void heard() {
         heardMillis = time.millis();
     }
 
     /** Null while the store answers. */
-    synchronized @Nullable Outage outage() {
+    public synchronized @Nullable Outage outage() {
         return outage;
     }
 

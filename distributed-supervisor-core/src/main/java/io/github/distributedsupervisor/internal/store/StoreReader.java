@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads records from a {@link ChildStore}. Blocks, but only up to a time limit. One thread uses it, for one comparison.
  */
-final class StoreReader {
+public final class StoreReader {
 
     /** The version of each row of a store that tells only names. */
-    static final BatchStore.Version UNKNOWN = new BatchStore.Version(-1, -1, false);
+    public static final BatchStore.Version UNKNOWN = new BatchStore.Version(-1, -1, false);
 
     private static final long NAMES_MILLIS = 30_000;
     private static final long LOAD_MILLIS = 10_000;
@@ -42,14 +42,14 @@ final class StoreReader {
      * @param node this node, for messages
      * @param ask checks whether the store answers; completes with the failure, or with null when it answers
      */
-    StoreReader(String node, StoreCalls calls, Supplier<CompletableFuture<@Nullable Throwable>> ask) {
+    public StoreReader(String node, StoreCalls calls, Supplier<CompletableFuture<@Nullable Throwable>> ask) {
         this.node = node;
         this.calls = calls;
         this.ask = ask;
     }
 
     /** The versions of all rows, by name. */
-    Map<String, BatchStore.Version> versions() {
+    public Map<String, BatchStore.Version> versions() {
         return read(
                 NAMES_MILLIS,
                 store -> store instanceof BatchStore rows
@@ -58,7 +58,7 @@ final class StoreReader {
     }
 
     /** The versions of some rows of a {@link BatchStore}. */
-    Map<String, BatchStore.Version> versions(Collection<String> names) {
+    public Map<String, BatchStore.Version> versions(Collection<String> names) {
         return read(LOAD_MILLIS, store -> ((BatchStore) store).versions(names));
     }
 
@@ -67,7 +67,7 @@ final class StoreReader {
      *
      * @throws RecordStoreException when the store does not answer
      */
-    Map<String, ChildRecord> load(List<String> names) {
+    public Map<String, ChildRecord> load(List<String> names) {
         Map<String, ChildRecord> records = new HashMap<>();
         try {
             read(LOAD_MILLIS, store -> store.load(names))
@@ -114,7 +114,7 @@ final class StoreReader {
     }
 
     /** Waits for an answer. The calls have shorter time limits, but their timers stop when the supervisor closes. */
-    <T> T await(CompletableFuture<T> answer) {
+    public <T> T await(CompletableFuture<T> answer) {
         try {
             return answer.get(2 * NAMES_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -127,7 +127,7 @@ final class StoreReader {
         }
     }
 
-    static ChildRecord parse(String name, byte @Nullable [] content) {
+    public static ChildRecord parse(String name, byte @Nullable [] content) {
         try {
             ChildRecord record = RecordFormat.fromBytes(content == null ? new byte[0] : content);
             return record.name().equals(name)

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * a batch fails, each of its records is saved alone.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the probe also tells its listener
-final class StoreWrites {
+public final class StoreWrites {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreWrites.class);
 
@@ -51,8 +51,8 @@ final class StoreWrites {
     private final String node;
     private final Time time;
     private final Timer timer;
-    final StoreCalls calls;
-    final StoreProbe probe;
+    public final StoreCalls calls;
+    public final StoreProbe probe;
     private final UnsavedRecords unsaved;
     private final LostChanges losses;
     private final @Nullable Function<String, @Nullable ChildRecord> map;
@@ -63,7 +63,7 @@ final class StoreWrites {
      * @param map reads the whole record of a name when an outline is to be saved; blocks. Null when the rows own the children
      * @param node this node, for log and error messages
      */
-    StoreWrites(StoreSync.Setup setup, @Nullable Function<String, @Nullable ChildRecord> map, String node) {
+    public StoreWrites(StoreSetup setup, @Nullable Function<String, @Nullable ChildRecord> map, String node) {
         this.store = setup.store();
         this.map = map;
         this.node = node;
@@ -87,20 +87,20 @@ final class StoreWrites {
         });
     }
 
-    StoreReader reader() {
+    public StoreReader reader() {
         return new StoreReader(node, calls, probe::ask);
     }
 
-    LostChanges losses() {
+    public LostChanges losses() {
         return losses;
     }
 
-    boolean isFenced() {
+    public boolean isFenced() {
         return store instanceof FencedStore;
     }
 
     /** Saves a record now or, if the store does not answer, later. An older record never replaces a newer one. */
-    CompletableFuture<WriteResult> save(ChildRecord record, Wait wait) {
+    public CompletableFuture<WriteResult> save(ChildRecord record, Wait wait) {
         Waiter waiter = new Waiter(record.name(), record.incarnation(), wait, new CompletableFuture<>());
         synchronized (unsaved) { // so that an outage which begins now finds the waiter
             if (wait == Wait.NOT_AT_ALL || (wait == Wait.BRIEFLY && isUnavailable())) {
@@ -119,7 +119,7 @@ final class StoreWrites {
     }
 
     /** Like {@link #save}. A caller that gives up completes the future. */
-    CompletableFuture<Boolean> isSaved(ChildRecord record, Wait wait) {
+    public CompletableFuture<Boolean> isSaved(ChildRecord record, Wait wait) {
         CompletableFuture<WriteResult> result = save(record, wait);
         CompletableFuture<Boolean> saved = result.thenApplyAsync(WriteResult.SAVED::equals, Runnable::run);
         saved.thenRunAsync(() -> result.complete(WriteResult.UNKNOWN), Runnable::run);
@@ -127,13 +127,13 @@ final class StoreWrites {
     }
 
     /** Completes when the records that wait now are decided. */
-    CompletableFuture<?> flush() {
+    public CompletableFuture<?> flush() {
         return CompletableFuture.allOf(unsaved.records().stream()
                 .map(record -> save(record, Wait.UNTIL_DECIDED))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    boolean isWaiting(String name) {
+    public boolean isWaiting(String name) {
         return unsaved.has(name);
     }
 
@@ -158,14 +158,14 @@ final class StoreWrites {
     }
 
     /** Deletes a tombstone. Does nothing if a record of this name waits to be saved, because that one is newer. */
-    void delete(String name) {
+    public void delete(String name) {
         if (unsaved.addDeletion(name)) {
             saveReady();
         }
     }
 
     /** Gives up all records that are not saved yet. */
-    void dropAll() {
+    public void dropAll() {
         losses.forgetRows();
         answer(unsaved.dropAll(), WriteResult.REFUSED, new IllegalStateException(BatchStore.NOT_LISTED));
     }
@@ -325,24 +325,24 @@ final class StoreWrites {
         }
     }
 
-    RecordStoreException failure(String name, Throwable cause) {
+    public RecordStoreException failure(String name, Throwable cause) {
         return new RecordStoreException(
                 "the store of node " + node + " did not save the record of child '" + name + "': "
                         + LogText.explain(cause),
                 cause);
     }
 
-    boolean isUnavailable() {
+    public boolean isUnavailable() {
         return probe.isUnavailable();
     }
 
     /** Nodes that left during a recent outage may not have saved all records. */
-    boolean wasUnavailableRecently() {
+    public boolean wasUnavailableRecently() {
         return probe.wasUnavailableRecently();
     }
 
     /** Checks that the store answers, and still has what it has confirmed. Called every few seconds. */
-    void check() {
+    public void check() {
         List<LostChanges.Confirmed> sample = losses.sample();
         if (store instanceof BatchStore rows && !sample.isEmpty() && !isUnavailable()) {
             List<String> names =
@@ -360,7 +360,7 @@ final class StoreWrites {
         }
     }
 
-    NodeReport.Store report() {
+    public NodeReport.Store report() {
         long now = time.millis();
         StoreProbe.Outage outage = probe.outage();
         long since = outage == null ? unsaved.oldestMillis(now) : outage.sinceMillis();
@@ -371,7 +371,7 @@ final class StoreWrites {
                 outage == null ? unsaved.latestRefusal() : LogText.explain(outage.cause())));
     }
 
-    static StoredChild describe(ChildRecord record) {
+    public static StoredChild describe(ChildRecord record) {
         return new StoredChild(
                 record.name(),
                 record.spec().type(),

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.store;
 
 /** How long a caller waits for a save. The record is saved in each case, if need be later. */
-enum Wait {
+public enum Wait {
     /** The result is {@link WriteResult#UNKNOWN} at once. */
     NOT_AT_ALL,
     /** A moment at most, and not during an outage. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * Divides the keys of a large read into portions whose records have a few megabytes. The sizes are not known before,
@@ -48,5 +49,12 @@ public final class Portions<K> {
     /** Notes the size of a record that was read. */
     public void count(int recordBytes) {
         bytes += recordBytes;
+    }
+
+    /** Divides a list into parts of a fixed size. */
+    public static <T> List<List<T>> split(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+                .toList();
     }
 }

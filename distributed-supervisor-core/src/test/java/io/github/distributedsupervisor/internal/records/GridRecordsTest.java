@@ -58,7 +58,7 @@ class GridRecordsTest {
                     Runnable::run,
                     new Timer(scheduler),
                     () -> false);
-            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Records.Condition.NONE);
+            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Condition.NONE);
 
             records.memberLeft();
 
@@ -86,8 +86,7 @@ class GridRecordsTest {
                     first.getMap("records"), TestCluster.MAPS, Runnable::run, new Timer(scheduler), () -> false);
             TestCluster.block(backup, partition.getPartitionId(), end);
 
-            Outcome outcome =
-                    records.change(null, record, Records.Condition.NONE).get(30, TimeUnit.SECONDS);
+            Outcome outcome = records.change(null, record, Condition.NONE).get(30, TimeUnit.SECONDS);
 
             assertThat(outcome.applied()).isTrue();
             assertThat(outcome.backedUp()).isFalse();

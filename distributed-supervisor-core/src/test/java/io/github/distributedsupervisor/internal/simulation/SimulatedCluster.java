@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.RegistryMap;
+import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -207,7 +208,7 @@ final class SimulatedCluster {
                 simulation.referee.hasLost(partition);
                 continue;
             }
-            ChildRecord merged = owner.records().sleeping().isPresent()
+            ChildRecord merged = owner.records().sleeping() != SleepingChildren.NONE
                             && RecordMerge.wasTaken(owner.store().read(record.name()), record)
                     ? owner.store().mergeHint(record)
                     : owner.store()

@@ -31,8 +31,9 @@ import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.store.StoreSync;
-import io.github.distributedsupervisor.internal.store.SwitchedRecords;
+import io.github.distributedsupervisor.internal.records.memory.StoreSync;
+import io.github.distributedsupervisor.internal.records.migration.SwitchedRecords;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.support.Behaviour;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -172,7 +173,8 @@ final class SimulatedNode {
         StoreSync sync = simulation.store == null ? null : newSync(map);
         WeakRecords inMap = new WeakRecords(this, map, sync, simulation);
         SwitchedRecords rows = simulation.mode == Mode.ROWS && !(simulation.updates && number == 0)
-                ? new SwitchedRecords(inMap, new WeakRowRecords(this, map, storeSetup(), simulation), threads.timer())
+                ? new SwitchedRecords(
+                        map, inMap, sync, new WeakRowRecords(this, map, storeSetup(), simulation), threads.timer())
                 : null;
         this.guard = newAuthority(sync, rows);
         this.records = rows == null ? inMap : rows;
@@ -251,8 +253,8 @@ final class SimulatedNode {
         }
     }
 
-    private StoreSync.Setup storeSetup() {
-        return new StoreSync.Setup(
+    private StoreSetup storeSetup() {
+        return new StoreSetup(
                 childStore(), storeCalls, threads.timer(), time, problem -> simulation.database.alarm(problem));
     }
 
@@ -290,7 +292,7 @@ final class SimulatedNode {
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
-                        sync,
+                        rows == null ? sync : rows,
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,

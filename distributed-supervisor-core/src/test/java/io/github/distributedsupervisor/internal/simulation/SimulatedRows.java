@@ -2,8 +2,8 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
-import io.github.distributedsupervisor.internal.store.MemoryRows;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.store.MapRecords;
-import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.memory.StoreSync;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /** Records that can change records without comparing their revisions, or although the host is a member. */

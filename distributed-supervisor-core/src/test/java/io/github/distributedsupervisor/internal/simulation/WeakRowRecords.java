@@ -1,13 +1,15 @@
 package io.github.distributedsupervisor.internal.simulation;
 
+import io.github.distributedsupervisor.internal.node.NodeForRows;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.rows.RowRecords;
+import io.github.distributedsupervisor.internal.records.rows.RowRules;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
-import io.github.distributedsupervisor.internal.store.RowRecords;
-import io.github.distributedsupervisor.internal.store.RowRules;
-import io.github.distributedsupervisor.internal.store.StoreSync;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ final class WeakRowRecords extends RowRecords {
     private final Simulation simulation;
     private final Registry entries;
 
-    WeakRowRecords(SimulatedNode node, Registry map, StoreSync.Setup store, Simulation simulation) {
+    WeakRowRecords(SimulatedNode node, Registry map, StoreSetup store, Simulation simulation) {
         super(
                 map,
                 store,
@@ -26,7 +28,8 @@ final class WeakRowRecords extends RowRecords {
                         new SimulatedRows(node, simulation, (SimulatedDatabase.Client) store.store()),
                         new Rules(simulation),
                         node.threads().store(),
-                        Simulation.SWEEP));
+                        Simulation.SWEEP,
+                        new NodeForRows(node::parts)));
         this.node = node;
         this.simulation = simulation;
         this.entries = map;

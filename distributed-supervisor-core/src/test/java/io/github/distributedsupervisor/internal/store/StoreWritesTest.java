@@ -56,7 +56,7 @@ class StoreWritesTest {
 
     StoreWritesTest() {
         client = new StoreWrites(
-                new StoreSync.Setup(new Picky(), task -> threads.execute(task), timer, Time.SYSTEM, problem -> {}),
+                new StoreSetup(new Picky(), task -> threads.execute(task), timer, Time.SYSTEM, problem -> {}),
                 name -> null,
                 "node");
     }

@@ -1,8 +1,10 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 

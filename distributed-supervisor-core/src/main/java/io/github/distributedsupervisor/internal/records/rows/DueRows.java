@@ -1,8 +1,9 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
@@ -135,8 +136,7 @@ final class DueRows {
     boolean purge() {
         List<RowTable.Head> expired =
                 own(Phase.REMOVED, RowRules.NOT_SET + 1, parts.time().epochMillis(), Rows.PAGE).values().stream()
-                        .filter(head ->
-                                parts.node().mayForget(head.incarnation(), head.dueAt() - Records.TOMBSTONE_MILLIS))
+                        .filter(head -> parts.mayForget(head.incarnation(), head.dueAt() - Records.TOMBSTONE_MILLIS))
                         .toList();
         rows.change(expired, RowTable::delete);
         return !expired.isEmpty();
@@ -158,10 +158,10 @@ final class DueRows {
 
     /** Reads only a few pages for each member, so a node does not run far ahead of a slow one. */
     private Map<String, RowTable.Head> own(Phase phase, long dueFrom, long dueBy, int most) {
-        Set<Object> partitions = parts.node().ownPartitions();
+        Set<Object> partitions = parts.ownPartitions();
         Predicate<String> isOwn = parts.inPartitions(partitions);
         Map<String, RowTable.Head> own = new LinkedHashMap<>();
-        AtomicInteger pagesLeft = new AtomicInteger(4 * parts.node().members().size());
+        AtomicInteger pagesLeft = new AtomicInteger(4 * parts.members().size());
         if (!partitions.isEmpty()) {
             rows.pages(phase, dueFrom, dueBy, page -> {
                 page.stream()

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -6,6 +6,8 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,21 +1,32 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.store.RepeatedRead;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.StoreProbe;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +43,10 @@ public class RowRecords extends RecordsInMap {
 
     /** Counting takes at most a twentieth of the time. */
     private static final int COUNT_PAUSES = 19;
+    /** An estimate for the objects of a child that is awake, and for the copies of its state. */
+    private static final long CHILD_BYTES = 4_000;
+
+    private static final int COPIES = 5;
 
     private final RowParts parts;
     private final StoreWrites writes;
@@ -44,7 +59,7 @@ public class RowRecords extends RecordsInMap {
     private final Chore repairOwn;
     private final List<Chore> frequent;
     private final List<Chore> rare;
-    private volatile @Nullable RowNode node;
+
     private long sweeps;
 
     /**
@@ -52,10 +67,9 @@ public class RowRecords extends RecordsInMap {
      *
      * @param chores runs work that waits for the store and the map
      */
-    public record Setup(RowTable table, RowRules rules, Executor chores, long sweepMillis) {}
+    public record Setup(RowTable table, RowRules rules, Executor chores, long sweepMillis, RowNode node) {}
 
-    /** Needs {@link #attach} before its first use. */
-    public RowRecords(Registry map, StoreSync.Setup store, Setup setup) {
+    public RowRecords(Registry map, StoreSetup store, Setup setup) {
         super(map);
         this.timer = store.timer();
         Rows rows =
@@ -66,7 +80,7 @@ public class RowRecords extends RecordsInMap {
                 new Hints(map, setup.rules(), timer),
                 rows,
                 setup.rules(),
-                () -> Objects.requireNonNull(node),
+                setup.node(),
                 store.time(),
                 setup.sweepMillis());
         this.repair = new RowRepair(parts);
@@ -74,10 +88,10 @@ public class RowRecords extends RecordsInMap {
         this.due = new DueRows(parts);
         this.sleeping = new SleepingRows(parts);
         this.ofHosts = new HostChanges(writes, parts.hints(), repair, sleeping, timer);
-        Chore.Setup chores = new Chore.Setup(
-                setup.chores(), timer, store.time(), () -> parts.node().isActive() && !writes.isUnavailable());
+        Chore.Setup chores =
+                new Chore.Setup(setup.chores(), timer, store.time(), () -> parts.isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
-            restore(parts.node().ownPartitions());
+            restore(parts.ownPartitions());
             return false;
         });
         this.frequent = List.of(
@@ -98,10 +112,6 @@ public class RowRecords extends RecordsInMap {
                         () -> due.fill(Phase.REMOVED) || due.purge()));
     }
 
-    public void attach(RowNode attached) {
-        node = attached;
-    }
-
     private boolean writesBack(StoredChild withoutRow) {
         boolean hosted = parts.node().hosted(withoutRow.name()) != null;
         if (hosted) {
@@ -120,10 +130,7 @@ public class RowRecords extends RecordsInMap {
     /** The entry is enough for a child of this node. For a child of another member, it must do when the database is silent. */
     private CompletableFuture<@Nullable ChildRecord> read(String name, @Nullable ChildRecord entry) {
         ChildRecord own = parts.node().hosted(name);
-        if (entry != null
-                && own != null
-                && own.incarnation() == entry.incarnation()
-                && parts.node().isActive()) {
+        if (entry != null && own != null && own.incarnation() == entry.incarnation() && parts.isActive()) {
             return CompletableFuture.completedFuture(entry);
         }
         CompletableFuture<@Nullable ChildRecord> valid = takes.confirm(name, entry);
@@ -166,8 +173,23 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public Optional<SleepingChildren> sleeping() {
-        return Optional.of(sleeping);
+    public Search searchWithoutHint(boolean hasCoordinator) {
+        return parts.isActive() ? Search.AT_ONCE : Search.IN_WHOLE_CLUSTER;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isKnownAwake(String name) {
+        return hint(name).thenApplyAsync(Objects::nonNull, Runnable::run);
+    }
+
+    @Override
+    public boolean isOutage(ChildFailure failure) {
+        return failure.type().equals(RecordStoreException.class.getName());
+    }
+
+    @Override
+    public SleepingChildren sleeping() {
+        return sleeping;
     }
 
     // ---- changes of hosts
@@ -183,26 +205,47 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public CompletableFuture<Boolean> saveLast(ChildRecord last) {
-        return CompletableFuture.failedFuture(new IllegalStateException("each change reaches the row without the map"));
+    public CompletableFuture<@Nullable Void> whenConfirmed(
+            boolean stored, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        return stored ? CompletableFuture.completedFuture(null) : leaseRound.get();
+    }
+
+    /** A row accepts the last change of a dropped host. Not through the map, so that the host learns whether it has. */
+    @Override
+    public CompletableFuture<Boolean> releaseAfterFencing(ChildRecord released) {
+        return whenStored(released);
+    }
+
+    /** A caller may repeat what a durable child has not confirmed, so its state must not be merged. */
+    @Override
+    public byte @Nullable [] stateToMerge(byte @Nullable [] last, boolean durable) {
+        return durable ? null : last;
     }
 
     @Override
-    public void saveState(ChildRecord record, byte[] state, long now) {
-        // it was saved when the child was fenced
+    public ChildRecord betweenRuns(ChildRecord record) {
+        return BetweenRuns.begin(record);
     }
 
     @Override
-    public CompletableFuture<Boolean> isReplaced(ChildRecord own) {
-        return map.read(own.name())
+    public long freedBySleep(ChildRecord record) {
+        return CHILD_BYTES + (long) COPIES * record.bytes();
+    }
+
+    /** A difference in the map is only a reason to ask the row. Also corrects the entry. */
+    @Override
+    public void verifyOwnership(ChildRecord own, Runnable followEntry, Runnable replaced) {
+        map.read(own.name())
                 .thenComposeAsync(entry -> takes.confirm(own.name(), entry), Runnable::run)
-                .thenApplyAsync(
+                .thenAcceptAsync(
                         valid -> {
                             if (valid == null || valid.revision() < own.revision()) {
                                 parts.hints().publish(valid, own);
                                 repair.note(own.name());
                             }
-                            return valid != null && valid.revision() - own.revision() >= RowRules.LEAP / 2;
+                            if (valid != null && valid.revision() - own.revision() >= RowRules.LEAP / 2) {
+                                replaced.run();
+                            }
                         },
                         Runnable::run);
     }
@@ -224,8 +267,36 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public boolean mayTakeAtOnce(@Nullable ChildRecord record) {
-        return !parts.rules().mayRunElsewhere(record, parts.node().self())
-                && parts.node().isActive();
+        return !parts.rules().mayRunElsewhere(record, parts.self()) && parts.isActive();
+    }
+
+    /** A suspicion takes the row, and its host could then not release the child any more. */
+    @Override
+    public boolean maySuspect(ChildRecord record, BooleanSupplier lostNodesHaveStopped) {
+        return lostNodesHaveStopped.getAsBoolean();
+    }
+
+    /** A host writes itself into the record. */
+    @Override
+    public @Nullable String firstHost(String chosen) {
+        return chosen.equals(parts.self()) ? chosen : null;
+    }
+
+    /** Only a node's own take starts a child. */
+    @Override
+    public boolean mayBegin(ChildRecord created) {
+        return parts.node().hosted(created.name()) != null;
+    }
+
+    @Override
+    public boolean isLateClaim(ChildRecord record) {
+        return record.phase() == Phase.STARTING && record.established() && record.hostedBy(parts.self());
+    }
+
+    /** A removal through the row raises the incarnation. */
+    @Override
+    public boolean mayHaveEnded(ChildRecord tombstone, long incarnation) {
+        return true;
     }
 
     @Override
@@ -249,7 +320,7 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public boolean rowsDecide() {
+    public boolean evictsEntries() {
         return true;
     }
 

@@ -1,8 +1,5 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records;
 
-import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Records;
-import io.github.distributedsupervisor.internal.records.Registry;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** The questions that the map answers, whoever owns the children. */
 public abstract class RecordsInMap implements Records {
 
-    final Registry map;
+    protected final Registry map;
 
-    RecordsInMap(Registry map) {
+    protected RecordsInMap(Registry map) {
         this.map = map;
     }
 

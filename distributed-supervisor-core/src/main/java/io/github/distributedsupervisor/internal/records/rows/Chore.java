@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;

@@ -1,8 +1,8 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ final class Hints {
      */
     CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
         ChildRecord numberedByMap = record.withRevision(record.revision() - 1);
-        return replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Records.Condition.NONE));
+        return replace(likely, record, expected -> map.compareAndSet(expected, numberedByMap, Condition.NONE));
     }
 
     /** Like {@link #publish}, but fails when the map does not answer. */

@@ -1,23 +1,37 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.migration;
 
+import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.database.GroupGuard;
+import io.github.distributedsupervisor.internal.database.ListMark;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Records;
+import io.github.distributedsupervisor.internal.records.RecordsInMap;
+import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.records.memory.MapRecords;
+import io.github.distributedsupervisor.internal.records.memory.StoreSync;
+import io.github.distributedsupervisor.internal.records.rows.RowRecords;
+import io.github.distributedsupervisor.internal.store.GroupRecords;
+import io.github.distributedsupervisor.internal.store.RepeatedRead;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Condition;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The records of a node with {@code cluster.records: database}. They are in the map until the list of nodes has its mark. */
-public final class SwitchedRecords extends RecordsInMap {
+public final class SwitchedRecords extends RecordsInMap implements GroupRecords, ListMark.Factory {
 
     private enum Stage {
         MAP,
@@ -29,23 +43,26 @@ public final class SwitchedRecords extends RecordsInMap {
     }
 
     private final MapRecords inMap;
-    private final RowRecords rows;
+    final StoreSync sync;
+    final RowRecords rows;
     private final Timer timer;
     private final AtomicInteger takesInMap = new AtomicInteger();
     private volatile Stage stage = Stage.MAP;
 
-    public SwitchedRecords(MapRecords inMap, RowRecords rows, Timer timer) {
-        super(inMap.map);
+    public SwitchedRecords(Registry map, MapRecords inMap, StoreSync sync, RowRecords rows, Timer timer) {
+        super(map);
+        this.sync = sync;
         this.inMap = inMap;
         this.rows = rows;
         this.timer = timer;
     }
 
-    public RowRecords rows() {
-        return rows;
+    @Override
+    public ListMark create(NodeContext context, GroupGuard guard, Runnable onProgress) {
+        return new RowSwitch(this, context, guard, onProgress);
     }
 
-    /** Follows a new list of nodes. One thread at a time calls this and {@link #pause}. */
+    @Override
     public void follow(Group list, String self) {
         map.mergesHints(list.marked());
         if (!list.marked()) {
@@ -55,8 +72,8 @@ public final class SwitchedRecords extends RecordsInMap {
         }
     }
 
-    /** Refuses takes until the next list. Returns whether the earlier ones have ended. */
-    public boolean pause() {
+    /** Refuses takes until the next list. Returns whether the earlier ones have ended. Not at the same time as {@link #follow}. */
+    boolean pause() {
         stage = Stage.PAUSED;
         return takesInMap.get() == 0;
     }
@@ -76,7 +93,7 @@ public final class SwitchedRecords extends RecordsInMap {
         return used.read(name)
                 .thenApplyAsync(
                         record -> {
-                            if (record == null && !used.rowsDecide() && stage != Stage.MAP) {
+                            if (record == null && !used.evictsEntries() && stage != Stage.MAP) {
                                 throw new IllegalStateException(
                                         "a node that knows the mark may have evicted the entry");
                             }
@@ -127,11 +144,6 @@ public final class SwitchedRecords extends RecordsInMap {
     }
 
     @Override
-    public Optional<SleepingChildren> sleeping() {
-        return forReads().sleeping();
-    }
-
-    @Override
     public int restore(Set<Object> partitionKeys) throws Exception {
         return forReads().restore(partitionKeys);
     }
@@ -177,11 +189,6 @@ public final class SwitchedRecords extends RecordsInMap {
     }
 
     @Override
-    public CompletableFuture<Boolean> isReplaced(ChildRecord own) {
-        return forChanges().isReplaced(own);
-    }
-
-    @Override
     public void saveState(ChildRecord record, byte[] state, long now) {
         forChanges().saveState(record, state, now);
     }
@@ -189,11 +196,6 @@ public final class SwitchedRecords extends RecordsInMap {
     @Override
     public void purge(ChildRecord tombstone) {
         forChanges().purge(tombstone);
-    }
-
-    @Override
-    public boolean rowsDecide() {
-        return forChanges().rowsDecide();
     }
 
     @Override
@@ -214,5 +216,134 @@ public final class SwitchedRecords extends RecordsInMap {
     @Override
     public NodeReport.Store storeReport() {
         return forChanges().storeReport();
+    }
+
+    @Override
+    public SleepingChildren sleeping() {
+        return forReads().sleeping();
+    }
+
+    @Override
+    public Search searchWithoutHint(boolean hasCoordinator) {
+        return forReads().searchWithoutHint(hasCoordinator);
+    }
+
+    @Override
+    public boolean isOutage(ChildFailure failure) {
+        return forReads().isOutage(failure);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isKnownAwake(String name) {
+        return forChanges().isKnownAwake(name);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> whenConfirmed(
+            boolean stored, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        return forChanges().whenConfirmed(stored, leaseRound);
+    }
+
+    @Override
+    public @Nullable CompletableFuture<Boolean> releaseAfterFencing(ChildRecord released) {
+        return forChanges().releaseAfterFencing(released);
+    }
+
+    @Override
+    public byte @Nullable [] stateToMerge(byte @Nullable [] last, boolean durable) {
+        return forChanges().stateToMerge(last, durable);
+    }
+
+    @Override
+    public void verifyOwnership(ChildRecord own, Runnable followEntry, Runnable replaced) {
+        forChanges().verifyOwnership(own, followEntry, replaced);
+    }
+
+    @Override
+    public ChildRecord betweenRuns(ChildRecord record) {
+        return forChanges().betweenRuns(record);
+    }
+
+    @Override
+    public long freedBySleep(ChildRecord record) {
+        return forChanges().freedBySleep(record);
+    }
+
+    @Override
+    public boolean maySuspect(ChildRecord record, BooleanSupplier lostNodesHaveStopped) {
+        return forChanges().maySuspect(record, lostNodesHaveStopped);
+    }
+
+    @Override
+    public @Nullable String firstHost(String chosen) {
+        return forChanges().firstHost(chosen);
+    }
+
+    @Override
+    public boolean mayBegin(ChildRecord created) {
+        return forChanges().mayBegin(created);
+    }
+
+    @Override
+    public boolean isLateClaim(ChildRecord record) {
+        return forChanges().isLateClaim(record);
+    }
+
+    @Override
+    public boolean mayHaveEnded(ChildRecord tombstone, long incarnation) {
+        return forChanges().mayHaveEnded(tombstone, incarnation);
+    }
+
+    @Override
+    public boolean evictsEntries() {
+        return forChanges().evictsEntries();
+    }
+
+    @Override
+    public void checkHeap() {
+        forChanges().checkHeap();
+    }
+
+    // ---- for the database mode
+
+    @Override
+    public int compare(Group list, List<Object> partitionKeys) throws Exception {
+        return list.marked() ? rows.restore(new LinkedHashSet<>(partitionKeys)) : sync.compare(list, partitionKeys);
+    }
+
+    @Override
+    public void lookForReleased(Group list) {
+        if (list.marked()) {
+            rows.repairSoon();
+        }
+    }
+
+    @Override
+    public void wentBack(Group list, String evidence) {
+        if (list.marked()) {
+            rows.wentBack(evidence);
+        } else {
+            sync.wentBack(list, evidence);
+        }
+    }
+
+    @Override
+    public void dropUnsaved() {
+        sync.dropUnsaved();
+    }
+
+    @Override
+    public void clearMap() {
+        sync.clearMap();
+    }
+
+    @Override
+    public void takeOut(List<Object> partitionKeys, Consumer<ChildRecord> receiver) throws Exception {
+        sync.takeOut(partitionKeys, receiver);
+    }
+
+    @Override
+    public void putBack(ChildRecord record) throws Exception {
+        sync.putBack(record);
     }
 }

@@ -1,6 +1,10 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.store.BatchStore;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.StoreReader;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Lets {@link StoreWrites} save the changes of hosts in rows that own their children. */
+/** Lets {@code StoreWrites} save the changes of hosts in rows that own their children. */
 final class HostSaves implements BatchStore {
 
     private final BatchStore reads;

@@ -1,7 +1,9 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,11 @@ final class SleepingRows implements SleepingChildren {
     }
 
     @Override
+    public boolean includes(ChildRecord record) {
+        return record.phase() == Phase.PASSIVE;
+    }
+
+    @Override
     public List<String> names(Filter filter, String after, int limit) {
         return search(table -> table.sleeping(filter, after, limit));
     }
@@ -69,7 +76,7 @@ final class SleepingRows implements SleepingChildren {
 
     @Override
     public Map<String, Long> counts() {
-        return parts.node().isActive() ? Objects.requireNonNullElse(complete, partial) : Map.of();
+        return parts.isActive() ? Objects.requireNonNullElse(complete, partial) : Map.of();
     }
 
     /** Notes that a child may have fallen asleep or woken. */
@@ -118,7 +125,7 @@ final class SleepingRows implements SleepingChildren {
     }
 
     private boolean isInCharge() {
-        return parts.inPartitions(parts.node().ownPartitions()).test(COUNTER);
+        return parts.inPartitions(parts.ownPartitions()).test(COUNTER);
     }
 
     private void beginRound() {

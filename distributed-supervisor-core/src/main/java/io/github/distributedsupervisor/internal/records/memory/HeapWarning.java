@@ -1,8 +1,6 @@
-package io.github.distributedsupervisor.internal.node;
+package io.github.distributedsupervisor.internal.records.memory;
 
-import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.support.Threads;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,7 +9,7 @@ import org.slf4j.LoggerFactory;
 final class HeapWarning {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapWarning.class);
-    private static final long PAUSE_MILLIS = 5_000;
+
     private static final int FIRST_PERCENT = 25;
     private static final int STEP_PERCENT = 10;
 
@@ -25,17 +23,12 @@ final class HeapWarning {
         this.heapBytes = heapBytes;
     }
 
-    static void watch(Registry map, Records records, Threads threads) {
-        HeapWarning warning = new HeapWarning(Runtime.getRuntime().maxMemory());
-        threads.timer().on(threads.readers()).repeat(PAUSE_MILLIS, PAUSE_MILLIS, () -> {
-            try {
-                if (!records.rowsDecide()) {
-                    warning.about(map.heapBytes(NAME_BYTES)).ifPresent(text -> LOG.warn("{}", text));
-                }
-            } catch (RuntimeException e) {
-                LOG.debug("cannot measure the records", e);
-            }
-        });
+    void check(Registry map) {
+        try {
+            about(map.heapBytes(NAME_BYTES)).ifPresent(text -> LOG.warn("{}", text));
+        } catch (RuntimeException e) {
+            LOG.debug("cannot measure the records", e);
+        }
     }
 
     /** The warning, once for each further share of the heap. */

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -6,6 +6,10 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.MapWrites;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.Wait;
+import io.github.distributedsupervisor.internal.support.Portions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -62,7 +66,7 @@ final class RowRepair {
                 .filter(each -> each.getValue() <= now)
                 .map(Map.Entry::getKey)
                 .toList();
-        for (List<String> some : Rows.split(due, Rows.PAGE)) {
+        for (List<String> some : Portions.split(due, Rows.PAGE)) {
             some.forEach(noted::remove);
             try {
                 repair(some);
@@ -84,8 +88,8 @@ final class RowRepair {
                 different.add(own.name());
             }
         }
-        Set<String> members = parts.node().members();
-        for (List<Object> keys : Rows.split(partitionKeys, PARTITIONS_AT_ONCE)) {
+        Set<String> members = parts.members();
+        for (List<Object> keys : Portions.split(partitionKeys, PARTITIONS_AT_ONCE)) {
             for (ChildRecord entry : map.inPartitions(new HashSet<>(keys))) {
                 if (!isCurrent(entry, awake.remove(entry.name()), members)) {
                     different.add(entry.name());
@@ -93,7 +97,7 @@ final class RowRepair {
             }
         }
         awake.keySet().stream().filter(parts.inPartitions(partitionKeys)).forEach(different::add);
-        return Rows.split(List.copyOf(different), Rows.PAGE).stream()
+        return Portions.split(List.copyOf(different), Rows.PAGE).stream()
                 .mapToInt(this::repair)
                 .sum();
     }
@@ -152,7 +156,7 @@ final class RowRepair {
         if (own == null) {
             return;
         }
-        if (row == null && parts.node().isActive()) {
+        if (row == null && parts.isActive()) {
             rows.writes.losses().found("the row of child '" + own.name() + "' is gone");
             insert(own);
         } else if (row != null && row.revision() < own.revision()) {
@@ -169,12 +173,12 @@ final class RowRepair {
         if (!entry.live() || entry.unreadable()) {
             return true;
         }
-        if (entry.hostedBy(node.self())
+        if (entry.hostedBy(parts.self())
                 ? node.hosted(entry.name()) != null
                 : entry.established() && parts.hasMemberAsHost(entry)) {
             return false; // its host knows
         }
-        Group list = node.list();
+        Group list = parts.list();
         if (rows.writes.losses().isRecent()) {
             whole(entry).ifPresent(this::insert);
             return false;
@@ -220,7 +224,7 @@ final class RowRepair {
     static void awaitAll(List<CompletableFuture<Outcome>> changes) {
         try {
             for (CompletableFuture<Outcome> change : changes) {
-                StoreSync.await(change);
+                MapWrites.await(change);
             }
         } catch (Exception e) {
             if (e instanceof InterruptedException) {

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.internal.node;
+package io.github.distributedsupervisor.internal.records.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,15 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
+import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.store.StoreProbe;
+import io.github.distributedsupervisor.internal.store.StoreReader;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -18,7 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches the rows with time limits, and fails at once while the database is known to be down. Any thread. */
@@ -42,13 +47,13 @@ final class Rows {
     private final Batches<RowTable.Take, Boolean> takes;
 
     /** @param writeBack see {@link HostSaves} */
-    Rows(StoreSync.Setup setup, RowTable table, String node, Predicate<StoredChild> writeBack) {
+    Rows(StoreSetup setup, RowTable table, String node, Predicate<StoredChild> writeBack) {
         this.store = new HostSaves((BatchStore) setup.store(), table, writeBack);
         this.table = table;
         this.timer = setup.timer();
         this.node = node;
         this.writes = new StoreWrites(
-                new StoreSync.Setup(store, setup.threads(), timer, setup.time(), setup.onWentBack()), null, node);
+                new StoreSetup(store, setup.threads(), timer, setup.time(), setup.onWentBack()), null, node);
         this.reads = new Batches<>(timer, name -> Batches.FULL / READ_TOGETHER, names -> call(() -> readAll(names)));
         int lightest = table.takesTogether() ? Batches.FULL / TOGETHER : Batches.FULL;
         this.takes = new Batches<>(
@@ -121,7 +126,7 @@ final class Rows {
     }
 
     void change(List<RowTable.Head> heads, BiConsumer<RowTable, List<RowTable.Head>> statement) {
-        for (List<RowTable.Head> some : split(heads, TOGETHER)) {
+        for (List<RowTable.Head> some : Portions.split(heads, TOGETHER)) {
             query(same -> {
                 statement.accept(table, some);
                 return true;
@@ -151,11 +156,5 @@ final class Rows {
             records.forEach(record -> portions.count(record.bytes()));
             wanted = receiver.test(records);
         }
-    }
-
-    static <T> List<List<T>> split(List<T> all, int size) {
-        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
-                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
-                .toList();
     }
 }

@@ -1,16 +1,21 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.memory;
 
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.store.GroupRecords;
+import io.github.distributedsupervisor.internal.store.MapWrites;
+import io.github.distributedsupervisor.internal.store.StoreReader;
+import io.github.distributedsupervisor.internal.store.StoreSetup;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.spi.ChildStore;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,9 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,13 +35,13 @@ import org.jspecify.annotations.Nullable;
  * compared, so a state is read or written only where the two differ. Methods that throw an exception block, and throw it
  * when the store or the map does not answer.
  */
-public class StoreSync {
+public class StoreSync implements GroupRecords {
 
     private static final int LOADED_AT_ONCE = 100;
     private static final int COMPARED_AT_ONCE = 5_000;
     private static final int PARTITIONS_AT_ONCE = 16;
+    private static final int VERSIONS_AT_ONCE = 1_000;
     private static final int MOST_RELOADED = 500;
-    private static final long PUT_SECONDS = 60;
 
     /** A lost node may not have saved changes that are younger. */
     private static final long RECENTLY_MILLIS = 60_000;
@@ -55,21 +57,13 @@ public class StoreSync {
          * Saves the records of children without a host; the others are saved by the nodes that claim them.
          */
         MAP_WINS,
-        /** Brings both to the later change of each record, by the rules of a merge. Needs a {@link FencedStore}. */
+        /** Brings both to the later change of each record, by the rules of a merge. Needs a {@code FencedStore}. */
         LATER_WINS,
         /** Saves each record that is ahead of its row, and loads nothing. */
         WRITE_BACK
     }
 
-    /**
-     * What the work with a store needs.
-     *
-     * @param threads run the calls of the store, which may block
-     * @param onWentBack hears that the store has lost confirmed changes; must not block
-     */
-    public record Setup(ChildStore store, Executor threads, Timer timer, Time time, Consumer<String> onWentBack) {}
-
-    public StoreSync(Registry map, Setup setup) {
+    public StoreSync(Registry map, StoreSetup setup) {
         this.map = map;
         this.time = setup.time();
         this.writes = new StoreWrites(
@@ -223,22 +217,10 @@ public class StoreSync {
                 copies.add(action.apply(stored));
             }
             for (CompletableFuture<Boolean> each : copies) {
-                copied += Boolean.TRUE.equals(await(each)) ? 1 : 0;
+                copied += Boolean.TRUE.equals(MapWrites.await(each)) ? 1 : 0;
             }
         }
         return copied;
-    }
-
-    static <T> @Nullable T await(CompletableFuture<T> change) throws Exception {
-        try {
-            return change.get(PUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            // a record on a member without this library can be left out, because its child could not start anyway
-            if (!Registry.isOfForeignMember(e)) {
-                throw e;
-            }
-            return null;
-        }
     }
 
     void reloadUnreadable(List<ChildRecord> placeholders) throws Exception {
@@ -249,7 +231,7 @@ public class StoreSync {
             return stored.unreadable() ? CompletableFuture.completedFuture(false) : put(placeholder, stored);
         });
         for (ChildRecord placeholder : withoutRow.values()) {
-            await(map.put(placeholder.name(), placeholder, null));
+            MapWrites.await(map.put(placeholder.name(), placeholder, null));
         }
     }
 
@@ -261,16 +243,21 @@ public class StoreSync {
 
     // ---- for the database mode
 
-    /** Reports that the database has lost confirmed changes, and what shows it. */
-    public void wentBack(String evidence) {
+    @Override
+    public int compare(Group list, List<Object> partitionKeys) throws Exception {
+        return compare(partitionKeys, Rule.LATER_WINS);
+    }
+
+    @Override
+    public void wentBack(Group list, String evidence) {
         writes.losses().found(evidence);
     }
 
     /** Like a comparison by {@link Rule#LATER_WINS}, but loads no record that the map does not have. */
     public void compareEntries(Collection<Object> partitionKeys) throws Exception {
         StoreReader reader = writes.reader();
-        for (List<Object> keys : Rows.split(List.copyOf(partitionKeys), PARTITIONS_AT_ONCE)) {
-            for (List<ChildRecord> entries : Rows.split(map.inPartitions(new HashSet<>(keys)), Rows.PAGE)) {
+        for (List<Object> keys : Portions.split(List.copyOf(partitionKeys), PARTITIONS_AT_ONCE)) {
+            for (List<ChildRecord> entries : Portions.split(map.inPartitions(new HashSet<>(keys)), VERSIONS_AT_ONCE)) {
                 Map<String, Version> rows =
                         reader.versions(entries.stream().map(ChildRecord::name).toList());
                 List<String> different = new ArrayList<>();
@@ -292,31 +279,31 @@ public class StoreSync {
         return writes.flush();
     }
 
-    /** Forgets the changes that the store does not have, because other nodes have taken over the children. */
+    @Override
     public void dropUnsaved() {
         writes.dropAll();
     }
 
-    /** Removes all records from the map, but not from the store. Blocks. */
+    @Override
     public void clearMap() {
         map.clear();
     }
 
-    /** Moves the records of these partitions from the map to the receiver, one at a time, which needs no more memory. */
+    @Override
     public void takeOut(List<Object> partitionKeys, Consumer<ChildRecord> receiver) throws Exception {
         for (Object key : partitionKeys) {
             for (ChildRecord found : map.inPartitions(Set.of(key))) {
                 ChildRecord record = found.isOutline() ? map.whole(found.name()) : found;
                 if (record != null && !record.unreadable()) {
                     receiver.accept(record);
-                    await(map.put(record.name(), record, null));
+                    MapWrites.await(map.put(record.name(), record, null));
                 }
             }
         }
     }
 
-    /** Merges a record that was taken out into the map. */
+    @Override
     public void putBack(ChildRecord record) throws Exception {
-        await(merge(null, record));
+        MapWrites.await(merge(null, record));
     }
 }

@@ -1,9 +1,14 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.memory;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.store.Wait;
+import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -11,13 +16,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the valid record of each child in the map. Each change is made there first, and the store follows, if there is one. */
 @SuppressWarnings("FutureReturnValueIgnored") // a save that nobody waits for is repeated until it succeeds
 public class MapRecords extends RecordsInMap {
+
+    private final HeapWarning heap = new HeapWarning(Runtime.getRuntime().maxMemory());
 
     private final @Nullable StoreSync sync;
     private final @Nullable StoreWrites writes;
@@ -73,7 +79,7 @@ public class MapRecords extends RecordsInMap {
     }
 
     /**
-     * A {@link FencedStore} gets a checkpoint or a run at the same time as the map, because the later change wins when
+     * A {@code FencedStore} gets a checkpoint or a run at the same time as the map, because the later change wins when
      * they are compared. In a split the map waits for its backups, and the other side would repeat the run. Only the host
      * may do this, because the map refuses its writes only when another node has overtaken them.
      */
@@ -192,6 +198,11 @@ public class MapRecords extends RecordsInMap {
         if (writes != null) {
             writes.check();
         }
+    }
+
+    @Override
+    public void checkHeap() {
+        heap.check(map);
     }
 
     @Override

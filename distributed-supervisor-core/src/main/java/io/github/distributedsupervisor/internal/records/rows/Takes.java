@@ -1,7 +1,8 @@
-package io.github.distributedsupervisor.internal.store;
+package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Optional;
 import java.util.Set;
@@ -30,10 +31,8 @@ final class Takes {
         this.parts = parts;
         this.repair = repair;
         this.timer = timer;
-        this.questions = new Batches<>(
-                timer,
-                record -> Batches.FULL / Rows.PAGE,
-                records -> parts.node().termsWithoutHost(records));
+        this.questions =
+                new Batches<>(timer, record -> Batches.FULL / Rows.PAGE, records -> parts.termsWithoutHost(records));
     }
 
     /** The valid record of a name whose entry was just read. Corrects the entry. */
@@ -119,7 +118,7 @@ final class Takes {
 
     private CompletableFuture<Outcome> takeFromHost(Found found, ChildRecord update) {
         ChildRecord valid = found.valid();
-        String self = parts.node().self();
+        String self = parts.self();
         if (valid == null || valid.host() == null) {
             return write(found, update, RowTable.ANY_TERM);
         }
@@ -136,8 +135,7 @@ final class Takes {
     }
 
     private CompletableFuture<Outcome> write(Found found, ChildRecord update, long term) {
-        return commit(
-                found, parts.rules().taken(found.valid(), update, parts.node().lowestIncarnation()), term);
+        return commit(found, parts.rules().taken(found.valid(), update, parts.lowestIncarnation()), term);
     }
 
     private CompletableFuture<Outcome> commit(Found found, ChildRecord next, long term) {

@@ -1,9 +1,10 @@
-package io.github.distributedsupervisor.internal.database;
+package io.github.distributedsupervisor.internal.records.migration;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.database.GroupGuard;
+import io.github.distributedsupervisor.internal.database.ListMark;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.store.SwitchedRecords;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the map saved, stops taking children until the next term, and says that it is ready. On the thread of the keeper.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the next turn looks at the result
-final class RowSwitch {
+final class RowSwitch implements ListMark {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowSwitch.class);
 
@@ -35,6 +36,7 @@ final class RowSwitch {
         READY
     }
 
+    private final SwitchedRecords records;
     private final NodeContext context;
     private final GroupGuard guard;
     private final Runnable onProgress;
@@ -46,17 +48,15 @@ final class RowSwitch {
     private long notBeforeMillis = Long.MIN_VALUE;
     private long remindAtMillis = Long.MIN_VALUE;
 
-    RowSwitch(NodeContext context, GroupGuard guard, Runnable onProgress) {
+    RowSwitch(SwitchedRecords records, NodeContext context, GroupGuard guard, Runnable onProgress) {
+        this.records = records;
         this.context = context;
         this.guard = guard;
         this.onProgress = onProgress;
     }
 
-    void turn() {
-        SwitchedRecords records = guard.setup.rows();
-        if (records == null) {
-            return;
-        }
+    @Override
+    public void turn() {
         Standing self = guard.standing();
         follow(self.row());
         if (list.marked() || !self.isListed() || !work.isDone()) {
@@ -66,7 +66,7 @@ final class RowSwitch {
             step = Step.IDLE;
         }
         if (guard.rules.mayPrepareMark(self, guard.members().peers(), guard.waitMillis())) {
-            advance(records);
+            advance();
         } else {
             remind();
         }
@@ -82,7 +82,7 @@ final class RowSwitch {
             LOG.warn(
                     "the switch to cluster.records=database is tried again, because a node has not saved its records in time: {}",
                     Objects.requireNonNullElse(
-                            context.records().storeReport().problem(), "see the logs of the other nodes"));
+                            context.upkeep().storeReport().problem(), "see the logs of the other nodes"));
         }
         // all nodes rest equally long after a failed attempt, or they would never be ready together
         notBeforeMillis = context.time().millis()
@@ -92,13 +92,12 @@ final class RowSwitch {
         pausedMillis = null;
     }
 
-    private void advance(SwitchedRecords records) {
+    private void advance() {
         if (step == Step.IDLE && (!guard.isAdmitted() || context.time().millis() >= notBeforeMillis)) {
             doubts = guard.doubts();
             begin(
                     Step.COMPARING,
-                    CompletableFuture.runAsync(
-                            () -> compare(records), context.threads().store()));
+                    CompletableFuture.runAsync(this::compare, context.threads().store()));
         } else if (step == Step.COMPARING || step == Step.PAUSING) {
             step = Step.PAUSING;
             pausedMillis =
@@ -106,9 +105,7 @@ final class RowSwitch {
             if (guard.inTermOf(list, records::pause)) {
                 begin(
                         Step.SAVING,
-                        context.threads()
-                                .timer()
-                                .limit(guard.setup.sync().flush(), LEASES_OF_PAUSE * list.leaseMillis()));
+                        context.threads().timer().limit(records.sync.flush(), LEASES_OF_PAUSE * list.leaseMillis()));
             }
         } else if (step == Step.SAVING) {
             step = Step.READY;
@@ -123,10 +120,10 @@ final class RowSwitch {
         work.thenRunAsync(onProgress, Runnable::run);
     }
 
-    private void compare(SwitchedRecords records) {
+    private void compare() {
         try {
-            records.rows().clearDueTimes();
-            guard.setup.sync().compareEntries(context.directory().partitions().keysWhere((partition, owner) -> true));
+            records.rows.clearDueTimes();
+            records.sync.compareEntries(context.directory().partitions().keysWhere((partition, owner) -> true));
         } catch (Exception e) {
             LOG.warn("this node cannot prepare cluster.records=database, and tries again: {}", LogText.explain(e));
             throw new CompletionException(e);
@@ -146,14 +143,14 @@ final class RowSwitch {
         }
     }
 
-    /** Whether the next list, with the same nodes, gets the mark. */
-    boolean isComplete(Standing self) {
+    @Override
+    public boolean isComplete(Standing self) {
         return !self.row().marked()
                 && guard.rules.allSay(Standing.Rows.READY, self, guard.members().peers());
     }
 
-    /** Whether a new term must end the pause. */
-    boolean isOverdue() {
+    @Override
+    public boolean isOverdue() {
         return pausedMillis != null
                 && guard.isAdmitted()
                 && context.time().millis() - pausedMillis > LEASES_OF_PAUSE * list.leaseMillis();

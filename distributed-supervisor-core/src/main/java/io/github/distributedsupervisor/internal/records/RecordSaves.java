@@ -1,0 +1,103 @@
+package io.github.distributedsupervisor.internal.records;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a host does with the records of its children. No method blocks. The test kit implements it in memory.
+ */
+public interface RecordSaves {
+
+    /** Like {@link #compareAndSet}, for a child of this node, one change after the other. */
+    default CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
+        return compareAndSet(expected, update);
+    }
+
+    /**
+     * Changes a record if it still has the expected revision. The future fails only when the supervisor stops.
+     *
+     * @param expected null when there must be no record
+     */
+    CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update);
+
+    /**
+     * Waits for the save of a record whose change has gone on without the store, however long that takes. Completes with
+     * false when the store will never have this record. A caller that gives up completes it.
+     */
+    default CompletableFuture<Boolean> whenStored(ChildRecord record) {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /**
+     * Completes when no other node can undo a change that was just written. This node may be cut off without knowing it, so
+     * that takes a round of the lease, unless the change is in a row that owns its child.
+     *
+     * @param stored whether the store has the change
+     */
+    default CompletableFuture<@Nullable Void> whenConfirmed(
+            boolean stored, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        return leaseRound.get();
+    }
+
+    /**
+     * Saves a record only in the store. Used when the last node shuts down, because the map is then lost. Fails when
+     * the store does not save the record, or when there is no store.
+     */
+    default CompletableFuture<Boolean> saveLast(ChildRecord last) {
+        return CompletableFuture.failedFuture(new IllegalStateException("no store takes a record beside its changes"));
+    }
+
+    /** Saves the last state of a child in the store only, unless the store has a later change of its record. */
+    default void saveState(ChildRecord record, byte[] state, long now) {}
+
+    /**
+     * Saves the last change of a child that was stopped because this node has lost its lease. The other nodes then get its
+     * state, and need not wait. Completes with whether the next instance has that state.
+     *
+     * @return null if nothing is written, because only a node with a lease may change the record
+     */
+    default @Nullable CompletableFuture<Boolean> releaseAfterFencing(ChildRecord released) {
+        return null;
+    }
+
+    /** The part of the last state of a fenced child that its next instance may merge; null for none. */
+    default byte @Nullable [] stateToMerge(byte @Nullable [] last, boolean durable) {
+        return last;
+    }
+
+    /**
+     * Settles a difference between a child of this node and its entry in the map. Runs at most one of the actions.
+     *
+     * @param followEntry runs at once if the entry is the valid record
+     * @param replaced runs later, on any thread, if the valid record is elsewhere and another node has taken the child
+     */
+    default void verifyOwnership(ChildRecord own, Runnable followEntry, Runnable replaced) {
+        followEntry.run();
+    }
+
+    /** The record of a child that acts only in its runs: with the promise of {@link BetweenRuns}, if others can rely on it. */
+    default ChildRecord betweenRuns(ChildRecord record) {
+        return record;
+    }
+
+    /** An estimate of the memory that the sleep of this child would free, in bytes. */
+    default long freedBySleep(ChildRecord record) {
+        return 0;
+    }
+
+    /** Why a child that stops now could not start again; null when it could. */
+    default @Nullable String whyNothingStarts() {
+        return null;
+    }
+
+    /** Whether there is a store. */
+    default boolean isStored() {
+        return false;
+    }
+
+    /** The sleeping children that no node has in its memory. */
+    default SleepingChildren sleeping() {
+        return SleepingChildren.NONE;
+    }
+}

@@ -1,0 +1,47 @@
+package io.github.distributedsupervisor.internal.records;
+
+import io.github.distributedsupervisor.operations.NodeReport;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the sweep does to keep the map and the store in step. Methods that throw an exception block. */
+public interface RecordUpkeep {
+
+    /** How long the record of a removed child is kept. */
+    long TOMBSTONE_MILLIS = 3_600_000;
+
+    /** See {@link Registry#takeChanged}. */
+    @Nullable
+    Set<String> takeChanged();
+
+    /** Removes an expired tombstone, unless the name was started again. */
+    void purge(ChildRecord tombstone);
+
+    /** See {@link Registry#memberLeft}. */
+    void memberLeft();
+
+    /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
+    boolean losesRecordsWith(int lostBackups);
+
+    /** Checks that the store answers, and still has what it has confirmed. Called at each sweep. */
+    void checkStore();
+
+    /** Warns if the records fill the heap. Blocks. */
+    default void checkHeap() {}
+
+    /** Whether the store has all changes. */
+    NodeReport.Store storeReport();
+
+    /** Brings back the records of these partitions that only the store has, and returns their number. */
+    int restore(Set<Object> partitionKeys) throws Exception;
+
+    /** Loads the records behind these placeholders again, because someone may have repaired or deleted their rows. */
+    void reloadUnreadable(List<ChildRecord> placeholders) throws Exception;
+
+    /** Whether the store has lost confirmed changes since the last {@link #writeBack} began. */
+    boolean needsWriteBack();
+
+    /** Saves each record of these partitions that is ahead of its row. */
+    void writeBack(Set<Object> partitionKeys) throws Exception;
+}

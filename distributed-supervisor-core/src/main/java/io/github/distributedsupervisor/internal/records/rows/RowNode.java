@@ -1,0 +1,38 @@
+package io.github.distributedsupervisor.internal.records.rows;
+
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link RowRecords} needs from the host and the coordinator of its node. Any thread; no method blocks. */
+public interface RowNode {
+
+    NodeContext context();
+
+    /** Asks all listed nodes, and passes on the names that no node can run any more. Control thread only. */
+    void findEnded(Map<String, Long> incarnations, Consumer<Set<String>> then);
+
+    /** The record of a child that is on this node. */
+    @Nullable
+    ChildRecord hosted(String name);
+
+    List<ChildRecord> hosted();
+
+    /** Whether the children that are awake take all the memory that they may have. */
+    boolean isCrowded();
+
+    /** Has the coordinator look at names whose entries have come or gone. */
+    void check(Collection<String> names);
+
+    /** Tells the due children that can neither wake nor be removed for now. */
+    Predicate<ChildRecord> mustWait();
+
+    /** Shows records that do not pass through the map. Returns whether such records are being updated, and more are welcome. */
+    boolean found(List<ChildRecord> records);
+}

@@ -1,0 +1,116 @@
+package io.github.distributedsupervisor.internal.records.rows;
+
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What the parts of {@link RowRecords} work with. */
+record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode node, Time time, long sweepMillis) {
+
+    /** More than the sweeps by which a child wakes before its run, and the one between two polls. */
+    private static final int SWEEPS_AHEAD = 5;
+
+    /** Sleeping children that are due by this time have entries. */
+    long horizon() {
+        return time.epochMillis() + SWEEPS_AHEAD * sweepMillis;
+    }
+
+    boolean needsEntry(ChildRecord record) {
+        return !RowRules.rests(record) || (record.live() && record.dueAt() <= horizon());
+    }
+
+    boolean hasMemberAsHost(ChildRecord record) {
+        return record.host() != null && members().contains(record.host());
+    }
+
+    /** Whether the entry counts instead of the row. A backup may be from before the rows owned the children. */
+    boolean isAhead(ChildRecord entry, ChildRecord row) {
+        boolean sinceBackup = hasMemberAsHost(entry)
+                && entry.incarnation() > row.incarnation()
+                && entry.revision() > row.revision()
+                && rows.writes.losses().isRecent();
+        return !row.unreadable() && (sinceBackup || rules.isAhead(entry, row));
+    }
+
+    Predicate<String> inPartitions(Collection<Object> partitionKeys) {
+        Set<Integer> partitions = partitionKeys.stream().map(map::partitionOf).collect(Collectors.toSet());
+        return name -> partitions.contains(map.partitionOf(name));
+    }
+
+    // ---- the cluster
+
+    private NodeContext context() {
+        return node.context();
+    }
+
+    /** The id of this member. */
+    String self() {
+        return context().directory().self();
+    }
+
+    Set<String> members() {
+        return context().directory().members();
+    }
+
+    /** The newest list of active nodes that this node knows. */
+    Group list() {
+        return Objects.requireNonNull(context().guard().standing()).row();
+    }
+
+    /** Whether this node is listed and has its lease, and has repaired the map since it last lost a member. */
+    boolean isActive() {
+        return context().leases().isAdmitted()
+                && !context().leases().lease().isOver()
+                && context().takeovers().beginRead(this::members).getAsBoolean();
+    }
+
+    long lowestIncarnation() {
+        return context().takeovers().lowestIncarnation(context().time().epochMillis());
+    }
+
+    /** Whether the tombstone with this incarnation, from this time, may be deleted when it has expired. */
+    boolean mayForget(long incarnation, long removedAt) {
+        return context().takeovers().mayForget(incarnation, removedAt);
+    }
+
+    /** One key from each partition that this node coordinates. */
+    Set<Object> ownPartitions() {
+        ClusterView view = context().directory().view();
+        return context()
+                .directory()
+                .partitions()
+                .keysWhere((partition, owner) -> view.self().equals(view.coordinatorOf(partition, owner)));
+    }
+
+    /** Asks all listed nodes. Completes with the term in which no node can run the child any more, for each that has one. */
+    CompletableFuture<List<Optional<Long>>> termsWithoutHost(List<ChildRecord> records) {
+        CompletableFuture<List<Optional<Long>>> terms = new CompletableFuture<>();
+        long term = context().takeovers().term(); // if it ends before the question, the database refuses the take
+        Map<String, Long> incarnations =
+                records.stream().collect(Collectors.toMap(ChildRecord::name, ChildRecord::incarnation, Math::min));
+        context()
+                .threads()
+                .control()
+                .execute(() -> node.findEnded(incarnations, ended -> {
+                    Set<String> members = members();
+                    terms.complete(records.stream()
+                            .map(record -> ended.contains(record.name()) && !members.contains(record.host())
+                                    ? Optional.of(term)
+                                    : Optional.<Long>empty())
+                            .toList());
+                }));
+        return context().threads().timer().limit(terms, context().takeovers().promiseMillis());
+    }
+}
