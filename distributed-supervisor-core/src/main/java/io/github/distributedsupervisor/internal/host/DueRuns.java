@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.DueRun;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.host.HostedChild.Alarm;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -47,9 +48,6 @@ public final class DueRuns {
     private Timer.@Nullable Task timer;
     /** When the timer rings, by the monotonic clock. */
     private long timerAt;
-
-    /** When the next run of a child is due, in epoch millis. */
-    record Alarm(long at, HostedChild child) {}
 
     DueRuns(ChildHost host, ControlThread threads, Time time, long sweepMillis, Predicate<ChildRecord> announcing) {
         this.announcing = announcing;

@@ -38,6 +38,9 @@ public final class HostedChild {
         GONE
     }
 
+    /** When the next run of a child is due, in epoch millis. */
+    record Alarm(long at, HostedChild child) {}
+
     private static final long NOT_OPEN = Long.MIN_VALUE;
 
     public final String name;
@@ -60,7 +63,8 @@ public final class HostedChild {
     boolean backedUp;
 
     /** The alarm for its next run. */
-    DueRuns.@Nullable Alarm alarm;
+    @Nullable
+    Alarm alarm;
     /** The process that was given a run whose end is not in the record yet. */
     @Nullable
     RunningChild inRun;
