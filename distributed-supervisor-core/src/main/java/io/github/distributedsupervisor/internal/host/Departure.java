@@ -60,7 +60,7 @@ record Departure(Kind kind, @Nullable Stop stop, @Nullable String target, Change
     /** The last change of its record. */
     interface Change {
 
-        /** @param state what the stop has captured; null for nothing */
+        /** The change for the state that the stop has captured, which may be none. */
         UnaryOperator<ChildRecord> with(byte @Nullable [] state);
     }
 }
