@@ -49,7 +49,8 @@ public interface ChildContext {
     long incarnation();
 
     /**
-     * A reference to this child.
+     * A reference to this child. With {@link Defaults#V0_4} its messages {@linkplain ChildRef#existing create no child},
+     * so a late one does not bring back a child that was terminated.
      *
      * @return a reference that can be passed to other children
      */
@@ -139,6 +140,9 @@ public interface ChildContext {
      * <p>Call this only from the child's own methods and timers. It blocks until the cluster has saved the reminder, at
      * most 30 seconds. {@link Child#onSchedule} may set the same reminder again; the delay then begins at that call.
      *
+     * <p>With {@link Defaults#V0_4}, a {@link Durable} child does not block here. The reminder is saved together with its
+     * state, and a crash takes back both.
+     *
      * @param name replaces the reminder of that name
      * @param delay the time from now
      * @throws SupervisorException when the cluster did not confirm in time; the reminder may or may not be set
@@ -200,6 +204,7 @@ public interface ChildContext {
      * Ends this child for good after the current message, whatever its restart policy. Its state and its reminders are
      * deleted, and its name is free. The answer to the current call leaves when the cluster has saved the end. Messages
      * that wait behind it go to a new child if the type starts on demand. A crash in the same message cancels the request.
+     * It has no effect while the child is already being stopped, as in {@link Child#onStop}.
      */
     default void terminate() {
         throw new UnsupportedOperationException(getClass().getName() + " cannot terminate its child");

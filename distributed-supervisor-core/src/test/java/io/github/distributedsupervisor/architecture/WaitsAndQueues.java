@@ -13,7 +13,7 @@ final class WaitsAndQueues {
     /** Only callers, children and threads that exist for waiting may wait. */
     static final DescribedPredicate<JavaClass> WAITS = listed(
             "WAITS",
-            "ChildInstance", // the confirmation of a checkpoint: 30 s, or until the child is fenced
+            "Waits", // the confirmation of a checkpoint: 30 s, or until the child is fenced
             "DefaultOperations", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
@@ -49,13 +49,14 @@ final class WaitsAndQueues {
             "ReadStream", // two frames, within the same half
             "Channel", // mailbox.capacity for each child; mailbox.max-in-flight and mailbox.max-memory for all
             "Channels", // one entry for each child with open messages
-            "ChildProcess", // a few commands of the supervisor
+            "ChildThread", // a few commands of the supervisor
             "ChildTimers", // one entry for each timer
             "CollectionForms", // makes the queues that a message or state contains
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
-            "HostedChild", // a few changes of its record, with the state while that is written
+            "ChildWriter", // a few changes of the host, and between two of them one change of the child
+            "HeldAnswers", // mailbox.max-memory for all, and one answer more for each child
             "Inbox", // one reply for each open message of a node, until that was silent for two minutes
             "LeaseRelay", // one request for each node
             "ListenerQueue", // 32 MB and one event; more are dropped and counted

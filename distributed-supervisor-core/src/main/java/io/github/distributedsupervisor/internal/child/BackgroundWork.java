@@ -3,16 +3,14 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.internal.state.StateWrites;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +22,14 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundWork.class);
-    private static final Unsaved NOBODY = () -> (where, failure) -> {};
+    private static final Unsaved NOBODY = () -> failure -> {};
 
-    private final ChildInstance instance;
+    private final ChildObject child;
+    private final Ending ending;
+    private final ChildThread thread;
+    private final Mailbox mailbox;
+    private final Turns turns;
+    private final Reminders reminders;
     private final ProcessServices services;
     /** Created on first use, because most children have no such work. Its content is guarded by this object. */
     private volatile @Nullable Open open;
@@ -48,8 +51,8 @@ public final class BackgroundWork {
     /** Something that waits until the state of a durable child is saved. */
     public interface Unsaved {
 
-        /** Called just before the state is captured. The result hears whether it was saved. */
-        StateWrites.Waiter saving();
+        /** Called just before the state is captured. The result hears why it may not be saved, or null. */
+        Consumer<@Nullable Throwable> saving();
     }
 
     /** @param origin the step of the child that has begun this work */
@@ -64,9 +67,14 @@ public final class BackgroundWork {
         Set<Unsaved> unsaved = new HashSet<>();
     }
 
-    BackgroundWork(ChildInstance instance, ProcessServices services) {
-        this.instance = instance;
-        this.services = services;
+    BackgroundWork(InstanceParts parts, Turns turns, Reminders reminders) {
+        this.child = parts.child();
+        this.ending = parts.ending();
+        this.thread = parts.thread();
+        this.mailbox = parts.mailbox();
+        this.services = parts.services();
+        this.turns = turns;
+        this.reminders = reminders;
     }
 
     private synchronized Open open() {
@@ -97,7 +105,7 @@ public final class BackgroundWork {
 
     /** Cancels the source of an activity on the child's thread, ahead of messages and also while an answer is open. */
     public void cancel(Activity activity) {
-        instance.process().order(() -> {
+        thread.order(() -> {
             remove(activity);
             cancelSource(activity);
             stateMayHaveChanged();
@@ -115,8 +123,8 @@ public final class BackgroundWork {
         try {
             activity.cancelSource();
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
-            LOG.warn("child '{}' failed to cancel a source", instance.process().name(), LogText.of(e));
+            ending.reportIfFatal(e);
+            LOG.warn("child '{}' failed to cancel a source", child.name, LogText.of(e));
         }
     }
 
@@ -130,13 +138,13 @@ public final class BackgroundWork {
             if (stopped != null) {
                 return;
             }
-            if (origin == instance.process().stepNumber()) {
+            if (origin == thread.step()) {
                 open().ofAnswer.add(new Step(origin, step));
             } else {
                 open().steps.add(step);
             }
         }
-        instance.process().wake();
+        thread.wake();
     }
 
     /** @param answerIsOpen whether messages and timers wait for the answer to an earlier message */
@@ -146,8 +154,7 @@ public final class BackgroundWork {
             return false;
         }
         synchronized (this) {
-            while (!known.ofAnswer.isEmpty()
-                    && known.ofAnswer.element().origin() != instance.process().stepNumber()) {
+            while (!known.ofAnswer.isEmpty() && known.ofAnswer.element().origin() != thread.step()) {
                 known.steps.add(known.ofAnswer.remove().action());
             }
             return !known.ofAnswer.isEmpty() || (!answerIsOpen && !(known.steps.isEmpty() && known.unsaved.isEmpty()));
@@ -160,8 +167,8 @@ public final class BackgroundWork {
             return false;
         }
         if (!answerIsOpen) {
-            instance.guard(() -> save(true)); // before the next message, whose answer may stay open for long
-            if (instance.crashed()) {
+            commit(true); // before the next message, whose answer may stay open for long
+            if (ending.crashed()) {
                 return true;
             }
         }
@@ -177,7 +184,10 @@ public final class BackgroundWork {
             next = first != null ? first.action() : open().steps.poll();
         }
         if (next != null) {
-            instance.guard(next);
+            turns.take(new Uncommitted(next));
+            if (reminders.anyUncommitted()) {
+                stateMayHaveChanged();
+            }
         }
         return true;
     }
@@ -196,13 +206,13 @@ public final class BackgroundWork {
             open().unsaved.add(waiting);
         }
         if (late) {
-            save(false);
+            commit(false);
         } else if (first) {
-            instance.process().wake();
+            thread.wake();
         }
     }
 
-    private void save(boolean possible) {
+    private void commit(boolean possible) {
         Set<Unsaved> waiting;
         synchronized (this) {
             waiting = open().unsaved;
@@ -211,24 +221,58 @@ public final class BackgroundWork {
         if (waiting.isEmpty()) {
             return;
         }
-        List<StateWrites.Waiter> waiters = waiting.stream().map(Unsaved::saving).toList();
-        StateWrites.Waiter all = (where, failure) -> waiters.forEach(each -> each.accept(where, failure));
-        if (!possible) {
-            all.accept(null, new IllegalStateException("the child has stopped"));
-            return;
+        SharedCommit commit =
+                new SharedCommit(waiting.stream().map(Unsaved::saving).toList());
+        if (possible) {
+            turns.take(commit);
+        } else {
+            commit.release(new IllegalStateException("the child has stopped"));
         }
-        try {
-            Objects.requireNonNull(instance.durableAnswers()).save(all);
-        } catch (Throwable e) {
-            instance.requestEnd(e);
-            all.accept(null, e);
+    }
+
+    /** A step leaves its changes to a {@link SharedCommit}, so that many elements of a stream need only one capture. */
+    private record Uncommitted(Runnable step) implements Work {
+
+        @Override
+        public @Nullable Object run() {
+            step.run();
+            return null;
+        }
+
+        @Override
+        public boolean commits() {
+            return false;
+        }
+    }
+
+    /** A turn without code, which commits the changes of the steps before it. */
+    private record SharedCommit(List<Consumer<@Nullable Throwable>> waiters) implements Work, HeldAnswers.Answer {
+
+        @Override
+        public @Nullable Object run() {
+            return null;
+        }
+
+        @Override
+        public HeldAnswers.Answer answer() {
+            return this;
+        }
+
+        @Override
+        public void takenBack(Throwable crash) {
+            release(crash);
+        }
+
+        @Override
+        public void release(@Nullable Throwable failure) {
+            waiters.forEach(each -> each.accept(failure));
         }
     }
 
     /** Ends all work, on the child's thread. This precedes {@code onStop}, which could make a stream look complete. */
     void stop(StopReason reason) {
-        boolean stateCounts = !instance.crashed()
-                && !instance.isDisposed()
+        boolean stateCounts = !ending.crashed()
+                && !child.isDisposed()
                 && reason != StopReason.FENCED
                 && reason != StopReason.SUPERSEDED;
         end(reason, stateCounts).forEach(this::cancelSource);
@@ -259,31 +303,38 @@ public final class BackgroundWork {
             open().ofAnswer.clear();
         }
         ended.forEach(activity -> activity.instanceStopped(reason));
-        save(stateCounts);
+        commit(stateCounts);
         return ended;
     }
 
+    String name() {
+        return child.name;
+    }
+
+    int step() {
+        return thread.step();
+    }
+
     public boolean isOwnThread() {
-        return instance.process().isOwnThread();
+        return thread.isCurrent();
     }
 
     /** The number of the step that the child's thread is in; 0 when it runs none. */
     public int runningStep() {
-        ChildProcess process = instance.process();
-        return process.delaysStop() && !process.awaitsAnswer() ? process.stepNumber() : 0;
+        return thread.runs() && !turns.anyOpen() ? thread.step() : 0;
     }
 
     /** A number that differs for each message, timer and handler. On the child's thread. */
     public int methodNumber() {
-        return instance.process().stepNumber() + stepsRun;
+        return thread.step() + stepsRun;
     }
 
     public boolean messageWaits() {
-        return instance.process().mailbox().hasNext();
+        return mailbox.hasNext();
     }
 
     public boolean isDurable() {
-        return instance.isDurable();
+        return child.isDurable();
     }
 
     public ProcessServices services() {
@@ -291,16 +342,14 @@ public final class BackgroundWork {
     }
 
     /** The class that has the annotations of a child, which may be behind a proxy. */
-    public Class<?> classOf(Child child) {
-        ChildFactory factory = instance.factory();
-        return factory == null ? child.getClass() : factory.classOf(child);
+    public Class<?> classOf(Child target) {
+        return child.classOf(target);
     }
 
     /** The reply for the failure of a source. It ends a stream, and never the child. */
-    public Reply failure(Child child, Throwable failure) {
-        instance.reportIfFatal(failure);
-        ChildFactory factory = instance.factory();
-        boolean refused = failure instanceof RuntimeException && factory != null && factory.isRefusal(child, failure);
+    public Reply failure(Child target, Throwable failure) {
+        ending.reportIfFatal(failure);
+        boolean refused = child.isRefusal(target, failure);
         return Reply.Failed.of(
                 failure, false, refused, services.calls().writer().write(failure));
     }

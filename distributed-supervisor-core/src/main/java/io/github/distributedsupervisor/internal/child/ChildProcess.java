@@ -2,73 +2,75 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one incarnation of a child on this node. The methods of the child run one at a time on a shared executor. Orders
- * of the supervisor (start, stop) come first, then timers that are due, then messages.
+ * Runs one incarnation of a child on this node, through its {@link Stage}s. Orders of the supervisor (start, stop) come
+ * first, then timers that are due, then background steps and messages in turn.
  */
-public final class ChildProcess implements RunningChild {
+public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
-    private static final AtomicIntegerFieldUpdater<ChildProcess> STEPS =
-            AtomicIntegerFieldUpdater.newUpdater(ChildProcess.class, "steps");
-    private static final int MESSAGES_PER_TURN = 64;
+    /** After so many steps, other children get the thread. */
+    private static final int STEPS_IN_A_ROW = 64;
+
     private static final int CAPTURE_WAITS = -1;
-    private static final Duration BRUTAL_PATIENCE = Duration.ofMillis(500);
+
+    /** An answer that is open for longer, such as that to a long poll, no longer keeps other messages out of a stop. */
+    private static final Duration SHORT_ANSWER = Duration.ofSeconds(2);
+
+    private enum Stage {
+        /** {@code onStart} has not returned, or the host has not recorded that. */
+        STARTING,
+        /** Takes turns. */
+        OPEN,
+        /** {@code onStop} is about to run, or runs. */
+        STOPPING,
+        /** Has ended for its host. A thread may still run code that has ignored its interruption. */
+        OVER
+    }
 
     private final String name;
     private volatile long incarnation;
     private final Mailbox mailbox;
     private final ProcessServices services;
+    private final OwnerLink owner = new OwnerLink(this);
+    private final ChildThread thread;
+    private final Ending ending;
+    private final ChildObject child;
     private final ChildTimers timers;
     private final ChildInstance instance;
-    private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
-    private final ChildThreads threads;
-    private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NONE);
-    private final ThreadSlot thread = new ThreadSlot();
-    /** Counts the steps of this child. Never 0. Written only by the thread that runs the child. */
-    private volatile int steps = 1;
+    private final Turns turns;
+    private final StopLimits limits;
+    private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.STARTING);
+    private volatile Shutdown shutdown = Shutdown.infinity();
+
+    /** The order to start, until it runs. */
+    private volatile @Nullable Runnable start;
+
+    private final LimitedMethod starting;
+    private final AtomicBoolean startLimited = new AtomicBoolean();
+
+    /** The stops that wait for open turns. Used only by the thread that runs the child. */
+    private List<StopOrder> postponedStops = List.of();
+
+    private volatile @Nullable StopOrder canBeGivenUp;
+    private volatile @Nullable StopReason ownEnd;
+
+    /** Whether it was over before it got its thread, so that the next instance may run. Used only by that thread. */
+    private boolean late;
 
     /** The step of the last {@link #captureIfChanged}, or {@link #CAPTURE_WAITS}. */
     private volatile int capturedStep;
-
-    private volatile boolean open;
-    private volatile boolean over;
-    private volatile @Nullable StopReason ownEnd;
-    /** Whether the child was over before the current turn. Used only by the thread that runs the child. */
-    private boolean late;
-
-    private volatile boolean interrupted;
-    /** The stops that wait for the answer to a message. Used only by the thread that runs the child. */
-    private List<StopOrder> stopsAfterAnswer = List.of();
-
-    private volatile @Nullable StopOrder canBeGivenUp;
-    private volatile @Nullable Runnable start;
-    private final LimitedMethod starting = new LimitedMethod(this);
-    private final AtomicBoolean startLimited = new AtomicBoolean();
-    private volatile Shutdown shutdown = Shutdown.infinity();
-
-    private enum Turn {
-        NONE,
-        WAITS_FOR_THREAD,
-        RUNS
-    }
 
     /** With the shared threads of the services. */
     public ChildProcess(String name, long incarnation, Mailbox mailbox, ProcessServices services, InstanceMaker maker) {
@@ -82,14 +84,392 @@ public final class ChildProcess implements RunningChild {
             ProcessServices services,
             InstanceMaker maker,
             ChildThreads threads) {
-        this.threads = threads;
         this.name = name;
         this.incarnation = incarnation;
         this.mailbox = mailbox;
         this.services = services;
-        this.timers = new ChildTimers(services.timer(), this::wake);
-        this.instance = new ChildInstance(this, new ProcessContext(this, services, timers), maker, services);
+        this.thread = new ChildThread(threads, this);
+        this.ending = new Ending(name, services.fatal());
+        this.child = new ChildObject(name, maker, ending);
+        this.timers = new ChildTimers(services.timer(), thread::wake);
+        this.instance = new ChildInstance(new InstanceParts(child, ending, owner, thread, mailbox, services), timers);
+        this.turns = instance.turns;
+        this.limits = new StopLimits(services.timer(), thread.slot, ending);
+        this.starting = new LimitedMethod(limits);
     }
+
+    // ---- starting
+
+    @Override
+    public void start(byte @Nullable [] state, Shutdown newShutdown, ProcessOwner newOwner) {
+        shutdown = newShutdown;
+        owner.connect(newOwner);
+        mailbox.setConsumer(thread::wake);
+        Runnable order = () -> {
+            if (isOver() || starting.isOver()) {
+                return; // abandoned before it began
+            }
+            Throwable failure = instance.start(state);
+            if (!starting.end() || isOver()) {
+                Thread.interrupted(); // the interruption was for onStart, not for onStop
+                instance.stop(StopReason.SUPERSEDED, failure == null);
+            } else if (failure == null) {
+                newOwner.started(this);
+            } else {
+                finish();
+                newOwner.failedToStart(this, failure);
+            }
+        };
+        start = order;
+        thread.order(order);
+        newOwner.busy(this);
+    }
+
+    @Override
+    public void limitStart() {
+        if (owner.isConnected() && !starting.isOver() && startLimited.compareAndSet(false, true)) {
+            starting.limit(shutdown, () -> {
+                finish();
+                owner.owner().abandoned(this);
+                owner.owner()
+                        .failedToStart(
+                                this, new SupervisorException("onStart did not return and ignored its interruption"));
+            });
+        }
+    }
+
+    @Override
+    public void open() {
+        stage.compareAndSet(Stage.STARTING, Stage.OPEN);
+        thread.wake();
+    }
+
+    // ---- steps
+
+    @Override
+    public void runSteps(boolean watched) {
+        late = isOver();
+        if (watched && owner.isConnected()) { // a process can be woken before its start
+            owner.owner().busy(this);
+        }
+        LogContext log = new LogContext(services.name(), name, incarnation);
+        for (int i = 0; (i < STEPS_IN_A_ROW || isOver()) && step(log); i++) {
+            Thread.interrupted();
+        }
+    }
+
+    /** Runs one order or turn. Returns false when there is nothing to do. */
+    private boolean step(LogContext log) {
+        log.enter(); // each time, because the child's code may have cleared the MDC
+        boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
+        if (startMustWait(permitted)) {
+            return false;
+        }
+        Runnable order = thread.orders().poll();
+        if (order != null) {
+            obey(order, permitted);
+            return endIfRequested();
+        }
+        if (!isOpen()) {
+            return false;
+        }
+        if (mustWait()) {
+            return permitted && workForAnswer();
+        }
+        if (ending.isRequested()) {
+            return endIfRequested();
+        }
+        // without the permit, this process may have been paused, and the child may now run on another node
+        return permitted && takeTurn() && endIfRequested();
+    }
+
+    private void obey(Runnable order, boolean permitted) {
+        if (!mustWait()) {
+            thread.countStep();
+        }
+        boolean starts = order.equals(start);
+        start = starts ? null : start;
+        if (starts && !permitted) {
+            finish(); // a stop arrived before the start could begin
+        } else {
+            order.run();
+        }
+        continueStops();
+    }
+
+    /** Returns false when there is none. */
+    private boolean takeTurn() {
+        thread.countStep();
+        if (timers.anyDue()) {
+            Work due = timers.takeNext();
+            if (due != null) {
+                turns.take(due);
+            }
+            return true;
+        }
+        if (instance.background.runNext(false)) {
+            return true;
+        }
+        Delivery delivery = turns.holdTooMuch() ? null : mailbox.poll();
+        if (delivery != null && delivery.isExpired(services.time().nanos())) {
+            delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
+        } else if (delivery != null) {
+            instance.handle(delivery);
+        }
+        return delivery != null;
+    }
+
+    /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
+    private boolean workForAnswer() {
+        boolean ran = instance.background.runNext(holdsOtherWork());
+        if (ran && ending.crashed()) {
+            turns.cutShort();
+            continueStops();
+            return endIfRequested();
+        }
+        return ran;
+    }
+
+    @Override
+    public boolean anyLeft() {
+        boolean waiting = isOpen()
+                && (mustWait()
+                        ? instance.background.hasNext(holdsOtherWork())
+                        : (mailbox.hasNext() && !turns.holdTooMuch())
+                                || timers.anyDue()
+                                || instance.background.hasNext(false));
+        if (!waiting && thread.orders().isEmpty()) {
+            return false; // without asking for the permit, which reads two clocks
+        }
+        boolean permitted = services.permit().getAsBoolean();
+        return (waiting && permitted) || (!thread.orders().isEmpty() && !startMustWait(permitted));
+    }
+
+    /** Whether the only order is the start and this node may not run children now. */
+    private boolean startMustWait(boolean permitted) {
+        Runnable first = start;
+        return first != null
+                && !permitted
+                && first.equals(thread.orders().peek())
+                && thread.orders().size() == 1;
+    }
+
+    /** Whether messages and timers must wait until the open turns are complete. */
+    private boolean mustWait() {
+        return turns.anyOpen() && (!isReentrant() || ending.isRequested());
+    }
+
+    /** A reentrant child that waits to end may need any of its work for its open answers. */
+    private boolean holdsOtherWork() {
+        return !isReentrant() || ending.crashed();
+    }
+
+    @Override
+    public void run(DueRun run) {
+        timers.now(() -> instance.workFor(run));
+    }
+
+    @Override
+    public void mergeState(byte[] other, byte @Nullable [] common) {
+        thread.order(() -> {
+            if (isOpen()) {
+                instance.mergeState(other, common);
+            }
+        });
+    }
+
+    @Override
+    public void captureIfChanged(Consumer<byte[]> keep) {
+        if (!needsCapture() || capturedStep == thread.step() || capturedStep == CAPTURE_WAITS) {
+            return;
+        }
+        capturedStep = CAPTURE_WAITS;
+        thread.order(() -> {
+            boolean betweenMessages = isOpen() && !mustWait() && !ending.isRequested();
+            capturedStep = betweenMessages ? thread.step() : 0;
+            if (betweenMessages) {
+                instance.state.captureAhead(keep);
+            }
+        });
+        thread.wakeOnReserve();
+    }
+
+    // ---- ending by itself
+
+    /** Ends the child if it has asked for that or has crashed. Returns whether there may be more to do. */
+    private boolean endIfRequested() {
+        if (isOver()) {
+            return !thread.orders().isEmpty();
+        }
+        if (turns.anyOpen() && !(isReentrant() && ending.crashed())) {
+            if (ending.isRequested()) {
+                turns.limitOpenTurns();
+            }
+            return !thread.orders().isEmpty();
+        }
+        if (ending.isRequested() && isOpen()) {
+            beginStop();
+            if (!ending.crashed()) {
+                ownEnd = StopReason.NORMAL;
+            } else if (!ending.wasInterrupted()) { // else a stop has probably caused the exception
+                ownEnd = StopReason.CRASHED;
+            }
+            endByItself();
+        }
+        return true;
+    }
+
+    private void endByItself() {
+        LimitedMethod stopping = new LimitedMethod(limits);
+        // onStop runs anyway when a child stops by itself
+        boolean brutal = shutdown.mode() == Shutdown.Mode.BRUTAL_KILL;
+        stopping.limit(brutal ? Shutdown.timeout(StopLimits.BRUTAL_TIMEOUT) : shutdown, () -> {
+            finish();
+            owner.owner().abandoned(this);
+            owner.owner().ended(this, ending.reason(), ending.failure());
+        });
+        instance.end();
+        if (stopping.end()) {
+            finish();
+            owner.owner().ended(this, ending.reason(), ending.failure());
+        }
+    }
+
+    // ---- stopping by order
+
+    @Override
+    public CompletableFuture<Stopped> stop(
+            StopReason reason, boolean capture, Shutdown stopLimits, @Nullable Duration giveUpAfter) {
+        StopOrder stop = new StopOrder(reason, capture, stopLimits);
+        thread.order(() -> stop(stop));
+        thread.wakeOnReserve();
+        if (giveUpAfter != null) {
+            canBeGivenUp = stop;
+            stop.cancelWhenDone(List.of(limits.after(giveUpAfter, () -> giveUp(stop))));
+        } else {
+            limit(stop);
+        }
+        return stop.result;
+    }
+
+    private void stop(StopOrder stop) {
+        if (!isOver() && turns.anyOpen()) {
+            postpone(stop);
+            return;
+        }
+        endIfRequested(); // the child may have asked for its end before this stop
+        if (isOver()) {
+            if (!stop.result.isDone()) { // a stop that was given up must leave the mailbox to the next instance
+                mailbox.stopBegins();
+            }
+            disposeOfAbandoned(stop);
+            stop.end(Stopped.End.DONE, null);
+        } else if (stop.decide()) {
+            mailbox.stopBegins();
+            limit(stop);
+            beginStop();
+            byte[] state = instance.captureAndStop(stop.reason, stop.capture, stop.callsOnStop());
+            finish();
+            stop.end(Stopped.End.DONE, state);
+        }
+    }
+
+    /**
+     * Lets a stop wait for the open turns. A reentrant child handles messages meanwhile. New ones first wait for a moment,
+     * so that short answers can end without being followed by others.
+     */
+    private void postpone(StopOrder stop) {
+        postponedStops = Stream.concat(postponedStops.stream(), Stream.of(stop))
+                .filter(each -> !each.result.isDone())
+                .toList();
+        if (isReentrant() && stop.postpone()) {
+            mailbox.pause();
+            stop.cancelWhenDone(List.of(limits.after(SHORT_ANSWER.minus(turns.ageOfOldestOpen()), mailbox::endPause)));
+        }
+    }
+
+    private void continueStops() {
+        List<StopOrder> stops = postponedStops;
+        if (!stops.isEmpty() && !turns.anyOpen()) {
+            postponedStops = List.of();
+            stops.forEach(this::stop);
+        }
+    }
+
+    /** Stops a child that was abandoned and whose method has returned since. Does nothing for any other child. */
+    private void disposeOfAbandoned(StopOrder stop) {
+        if (child.isDisposed()) {
+            return;
+        }
+        if (ending.terminates() && child.isDurable()) {
+            ending.takeBack(); // its tombstone would lack the receipt
+        }
+        if (ending.isRequested() && !ending.crashed()) {
+            ownEnd = StopReason.NORMAL; // it has finished its work after all
+        }
+        instance.stop(stop.reason, stop.callsOnStop() && !late);
+    }
+
+    /** When the time is over, the child is interrupted. After twice the time, it is abandoned. */
+    private void limit(StopOrder stop) {
+        stop.cancelWhenDone(
+                limits.start(stop.shutdown, stop.unlessDone(this::hurry), stop.unlessDone(() -> abandon(stop))));
+    }
+
+    @Override
+    public void hurry() {
+        limits.interrupt();
+        thread.order(turns::cutShort);
+        thread.wakeOnReserve();
+    }
+
+    /** Ends a child whose thread does not return. */
+    private void abandon(StopOrder stop) {
+        // the child may already have stopped by itself and been abandoned
+        Stopped.End end = isOver() ? Stopped.End.DONE : Stopped.End.ABANDONED;
+        mailbox.stopBegins();
+        finish();
+        thread.beside(child::quiesce);
+        stop.end(end, null);
+    }
+
+    @Override
+    public boolean giveUpStop() {
+        StopOrder stop = canBeGivenUp;
+        return stop != null && giveUp(stop);
+    }
+
+    /** Returns false when the stop has begun or was given up before. */
+    private boolean giveUp(StopOrder stop) {
+        boolean now = stop.decide();
+        if (now) {
+            stop.end(isOver() ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null);
+        }
+        return now;
+    }
+
+    private void beginStop() {
+        stage.updateAndGet(current -> current == Stage.OVER ? current : Stage.STOPPING);
+        turns.cutShort();
+        timers.close();
+    }
+
+    void finish() {
+        stage.set(Stage.OVER);
+        ending.hear(Ending.Heard.OWN_THREAD);
+        timers.close();
+        instance.background.abandon();
+    }
+
+    private boolean isOpen() {
+        return stage.get() == Stage.OPEN;
+    }
+
+    private boolean isOver() {
+        return stage.get() == Stage.OVER;
+    }
+
+    // ---- what the host asks and tells, on any thread
 
     @Override
     public String name() {
@@ -104,202 +484,73 @@ public final class ChildProcess implements RunningChild {
     @Override
     public void continueAs(long newIncarnation) {
         incarnation = newIncarnation;
-        instance.continuedAs(newIncarnation);
+        child.maker.continuedAs(newIncarnation);
+    }
+
+    @Override
+    public void follow(Set<String> answers, Shutdown newShutdown) {
+        instance.crashes.follow(answers);
+        shutdown = newShutdown;
+    }
+
+    @Override
+    public void wake() {
+        thread.wake();
     }
 
     @Override
     public void giveUpCheckpoint() {
-        instance.giveUpCheckpoint();
-    }
-
-    @Override
-    public boolean isDurable() {
-        return instance.isDurable();
-    }
-
-    @Override
-    public void mergeState(byte[] other, byte @Nullable [] common) {
-        order(() -> {
-            if (open && !over) {
-                instance.state().mergeState(other, common);
-            }
-        });
-    }
-
-    @Override
-    public void start(byte @Nullable [] state, Shutdown newShutdown, ProcessOwner owner) {
-        shutdown = newShutdown;
-        instance.setOwner(owner);
-        mailbox.setConsumer(this::wake);
-        Runnable order = () -> {
-            if (over || starting.isOver()) {
-                return; // abandoned before it began
-            }
-            Throwable failure = instance.start(state);
-            if (!starting.end() || over) {
-                Thread.interrupted(); // the interruption was for onStart, not for onStop
-                instance.stop(StopReason.SUPERSEDED, failure == null);
-            } else if (failure == null) {
-                owner.started(this);
-            } else {
-                finish();
-                owner.failedToStart(this, failure);
-            }
-        };
-        start = order;
-        order(order);
-        owner.busy(this);
-    }
-
-    @Override
-    public void limitStart() {
-        if (instance.hasOwner() && !starting.isOver() && startLimited.compareAndSet(false, true)) {
-            starting.limit(shutdown, () -> {
-                finish();
-                instance.reportStartAbandoned();
-            });
-        }
-    }
-
-    @Override
-    public void open() {
-        open = true;
-        wake();
-    }
-
-    @Override
-    public CompletableFuture<Stopped> stop(
-            StopReason reason, boolean capture, Shutdown limits, @Nullable Duration giveUpAfter) {
-        StopOrder stop = new StopOrder(this, reason, capture, limits);
-        order(stop);
-        wakeOnReserve();
-        if (giveUpAfter != null) {
-            canBeGivenUp = stop;
-            stop.cancelWhenDone(List.of(after(giveUpAfter, stop::giveUp)));
-        } else {
-            stop.limit();
-        }
-        return stop.result();
-    }
-
-    @Override
-    public boolean giveUpStop() {
-        StopOrder stop = canBeGivenUp;
-        return stop != null && stop.giveUp();
-    }
-
-    @Override
-    public void hurry() {
-        interrupt();
-        order(instance.messages()::giveUpAnswers);
-        wakeOnReserve();
-    }
-
-    ChildInstance instance() {
-        return instance;
-    }
-
-    Mailbox mailbox() {
-        return mailbox;
-    }
-
-    boolean isOver() {
-        return over;
-    }
-
-    /**
-     * Whether the stop must wait for the answer to a message. The stop is then run again when the answer is complete.
-     */
-    boolean postpones(StopOrder stop) {
-        if (instance.messages().awaitsAnswer()) {
-            stopsAfterAnswer = Stream.concat(stopsAfterAnswer.stream(), Stream.of(stop))
-                    .filter(each -> !each.result().isDone())
-                    .toList();
-            return true;
-        }
-        return false;
+        instance.giveUpSaves();
     }
 
     @Override
     public @Nullable StopReason ownEnd() {
-        return instance.termination() != null ? StopReason.TERMINATED : ownEnd;
-    }
-
-    /** Stops a child that was abandoned and whose method has returned since. Does nothing for any other child. */
-    void disposeOfAbandoned(StopReason reason, boolean callOnStop) {
-        if (instance.isDisposed()) {
-            return;
-        }
-        if (instance.termination() != null) {
-            instance.takeBack(); // its tombstone would lack the receipt
-        }
-        if (instance.endRequested() && !instance.crashed()) {
-            ownEnd = StopReason.NORMAL; // it has finished its work after all
-        }
-        instance.stop(reason, callOnStop && !late); // if it is late, the next instance may run already
-    }
-
-    /** Stops the child, on its thread. Returns its state if requested. */
-    byte @Nullable [] end(StopReason reason, boolean capture, boolean callOnStop) {
-        instance.messages().giveUpAnswers();
-        open = false;
-        timers.close();
-        instance.background().stop(reason); // before the capture, because a cancellation may change the state
-        instance.quiesce();
-        byte[] state = capture ? instance.state().capture() : null;
-        instance.stop(reason, callOnStop);
-        finish();
-        return state;
+        return ending.terminates() ? StopReason.TERMINATED : ownEnd;
     }
 
     @Override
     public int currentStep() {
-        return thread.watch() || mustWait() ? steps : 0;
+        return thread.slot.watch() || mustWait() ? thread.step() : 0;
     }
 
     @Override
     public StackTraceElement[] currentStack() {
-        return thread.stack();
+        return thread.slot.stack();
     }
 
     @Override
     public CompletableFuture<@Nullable Void> whenIdle() {
-        return thread.whenIdle();
-    }
-
-    boolean isOwnThread() {
-        return thread.isCurrent();
+        return thread.slot.whenIdle();
     }
 
     @Override
-    public boolean awaitsAnswer() {
-        return instance.messages().awaitsAnswer();
-    }
-
-    @Override
-    public boolean isSaving() {
-        DurableAnswers answers = instance.durableAnswers();
-        return answers != null && answers.isSaving();
+    public boolean isDurable() {
+        return child.isDurable();
     }
 
     @Override
     public boolean isReentrant() {
-        return instance.messages().reentrant();
-    }
-
-    /** How long the oldest open answer has been open. On the thread of the child. */
-    Duration ageOfOpenAnswers() {
-        return instance.messages().ageOfOpenAnswers();
-    }
-
-    @Override
-    public boolean delaysStop() {
-        return turn.get() == Turn.RUNS || awaitsAnswer();
+        return child.traits().reentrant();
     }
 
     @Override
     public boolean isUrgent() {
-        return threads.urgent();
+        return thread.isUrgent();
+    }
+
+    @Override
+    public boolean isSaving() {
+        return turns.isCommitting();
+    }
+
+    @Override
+    public boolean awaitsAnswer() {
+        return turns.anyOpen();
+    }
+
+    @Override
+    public boolean delaysStop() {
+        return thread.runs() || turns.anyOpen();
     }
 
     @Override
@@ -309,7 +560,7 @@ public final class ChildProcess implements RunningChild {
 
     @Override
     public boolean hasCrashed() {
-        return instance.crashed();
+        return ending.crashed();
     }
 
     @Override
@@ -318,299 +569,7 @@ public final class ChildProcess implements RunningChild {
     }
 
     @Override
-    public void captureIfChanged(Consumer<byte[]> keep) {
-        if (!needsCapture() || capturedStep == steps || capturedStep == CAPTURE_WAITS) {
-            return;
-        }
-        capturedStep = CAPTURE_WAITS;
-        order(() -> {
-            boolean betweenMessages = open && !over && !mustWait() && !instance.endRequested();
-            capturedStep = betweenMessages ? steps : 0;
-            if (betweenMessages) {
-                instance.state().captureAhead(keep);
-            }
-        });
-        wakeOnReserve();
-    }
-
-    @Override
-    public void follow(Set<String> answers, Shutdown newShutdown) {
-        instance.messages().follow(answers);
-        shutdown = newShutdown;
-    }
-
-    @Override
     public boolean hasTimers() {
-        return timers.anyActive() || instance.background().isActive();
-    }
-
-    /** Stops the child after the current message. If a failure is given, the stop counts as a crash. */
-    void requestEnd(@Nullable Throwable failure) {
-        instance.requestEnd(failure);
-        order(() -> {});
-    }
-
-    void order(Runnable action) {
-        orders.add(action);
-        wake();
-    }
-
-    @Override
-    public void run(DueRun run) {
-        timers.now(() -> instance.runs.handle(run));
-    }
-
-    @Override
-    public void wake() {
-        if (turn.compareAndSet(Turn.NONE, Turn.WAITS_FOR_THREAD)) {
-            try {
-                threads.usual().execute(this::turn);
-            } catch (RejectedExecutionException e) {
-                turn.set(Turn.NONE); // the supervisor is closed
-            }
-        }
-    }
-
-    /** Lets the child stop although other children have taken all threads. */
-    private void wakeOnReserve() {
-        execute(threads.reserve(), this::turn);
-    }
-
-    private static void execute(Executor executor, Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (RejectedExecutionException e) {
-            // the supervisor is closed
-        }
-    }
-
-    private void turn() {
-        if (!turn.compareAndSet(Turn.WAITS_FOR_THREAD, Turn.RUNS)) {
-            return; // another thread has taken this turn
-        }
-        boolean reports = thread.enter();
-        late = over;
-        try {
-            if (reports) {
-                instance.reportBusy();
-            }
-            LogContext log = new LogContext(services.name(), name, incarnation);
-            for (int i = 0; (i < MESSAGES_PER_TURN || over) && step(log); i++) {
-                Thread.interrupted();
-            }
-        } finally {
-            thread.leave();
-            turn.set(Turn.NONE);
-            if (hasMoreToDo()) {
-                wake();
-            }
-        }
-    }
-
-    private boolean hasMoreToDo() {
-        boolean waiting = open
-                && !over
-                && (mustWait()
-                        ? answerHasWork()
-                        : mailbox.hasNext()
-                                || timers.anyDue()
-                                || instance.background().hasNext(false));
-        if (!waiting && orders.isEmpty()) {
-            return false; // without asking for the permit, which reads two clocks
-        }
-        boolean permitted = services.permit().getAsBoolean();
-        return (waiting && permitted) || (!orders.isEmpty() && !startMustWait(permitted));
-    }
-
-    /** Runs one order, timer or message. Returns false when there is nothing to do. */
-    private boolean step(LogContext log) {
-        log.enter(); // each time, because the child's code may have cleared the MDC
-        boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
-        if (startMustWait(permitted)) {
-            return false;
-        }
-        Runnable order = orders.poll();
-        if (order != null) {
-            if (!mustWait()) {
-                countStep();
-            }
-            boolean starts = order == start;
-            start = starts ? null : start;
-            if (starts && !permitted) {
-                finish(); // a stop arrived before the start could begin
-            } else {
-                order.run();
-            }
-            stopIfAnswered();
-            return endIfRequested();
-        }
-        if (!open || over) {
-            return false;
-        }
-        if (mustWait()) {
-            return permitted && workForAnswer();
-        }
-        if (instance.endRequested()) {
-            return endIfRequested();
-        }
-        if (!permitted) {
-            return false; // this process may have been paused, and the child may now run on another node
-        }
-        countStep();
-        if (timers.anyDue()) {
-            instance.guard(timers::runNext);
-            instance.saveIfDurable();
-            return endIfRequested();
-        }
-        if (instance.background().runNext(false)) {
-            return endIfRequested();
-        }
-        Delivery delivery = mailbox.poll();
-        if (delivery == null) {
-            return false;
-        }
-        if (delivery.isExpired(services.time().nanos())) {
-            delivery.reply(Reply.Refused.NOT_HERE); // the caller has stopped waiting
-            return true;
-        }
-        instance.handle(delivery);
-        return endIfRequested();
-    }
-
-    /** A reentrant child that waits to end may need any of its work for its open answers. */
-    private boolean holdsOtherWork() {
-        return !instance.messages().reentrant() || instance.crashed();
-    }
-
-    private boolean answerHasWork() {
-        return instance.background().hasNext(holdsOtherWork());
-    }
-
-    /** Runs background work that the open answer may depend on. After a crash in it, that answer would never come. */
-    private boolean workForAnswer() {
-        boolean ran = instance.background().runNext(holdsOtherWork());
-        if (ran && instance.crashed()) {
-            instance.messages().giveUpAnswers();
-            stopIfAnswered();
-            return endIfRequested();
-        }
-        return ran;
-    }
-
-    int stepNumber() {
-        return steps;
-    }
-
-    private void countStep() {
-        STEPS.lazySet(this, Math.max(1, steps + 1)); // runs for each message, so it must be cheap
-    }
-
-    /** Whether the only order is the start and this node may not run children now. */
-    private boolean startMustWait(boolean permitted) {
-        return start != null && orders.peek() == start && orders.size() == 1 && !permitted;
-    }
-
-    /** Whether messages and timers must wait until the answers to earlier messages are complete. */
-    private boolean mustWait() {
-        return instance.messages().awaitsAnswer() && (!instance.messages().reentrant() || instance.endRequested());
-    }
-
-    /** Continues the stops that waited for an answer, when the answer is complete. */
-    private void stopIfAnswered() {
-        List<StopOrder> stops = stopsAfterAnswer;
-        if (!stops.isEmpty() && !instance.messages().awaitsAnswer()) {
-            stopsAfterAnswer = List.of();
-            stops.forEach(StopOrder::run);
-        }
-    }
-
-    /** Ends the child if it has asked for that or has crashed. Returns whether there may be more to do. */
-    boolean endIfRequested() {
-        if (over) {
-            return !orders.isEmpty();
-        }
-        boolean waitsForAnswers = !(instance.messages().reentrant() && instance.crashed());
-        if (instance.messages().awaitsAnswer() && waitsForAnswers) {
-            return !orders.isEmpty();
-        }
-        if (instance.endRequested() && open) {
-            open = false;
-            instance.messages().giveUpAnswers();
-            timers.close();
-            if (!instance.crashed()) {
-                ownEnd = StopReason.NORMAL;
-            } else if (!interrupted) { // else a stop has probably caused the exception
-                ownEnd = StopReason.CRASHED;
-            }
-            endByItself();
-        }
-        return true;
-    }
-
-    private void endByItself() {
-        LimitedMethod ending = new LimitedMethod(this);
-        boolean brutal =
-                shutdown.mode() == Shutdown.Mode.BRUTAL_KILL; // onStop runs anyway when a child stops by itself
-        ending.limit(brutal ? Shutdown.timeout(BRUTAL_PATIENCE) : shutdown, () -> {
-            finish();
-            instance.reportEndAbandoned();
-        });
-        instance.end();
-        if (ending.end()) {
-            finish();
-            instance.reportEnded();
-        }
-    }
-
-    /** Ends a child whose thread does not return. */
-    void abandon() {
-        finish();
-        execute(threads.usual(), instance::quiesce);
-    }
-
-    void finish() {
-        over = true;
-        open = false;
-        timers.close();
-        instance.background().abandon();
-    }
-
-    void interrupt() {
-        interrupted = true;
-        thread.interrupt();
-    }
-
-    /** Whether a stop has interrupted this child. Can be called on any thread. */
-    boolean wasInterrupted() {
-        return interrupted;
-    }
-
-    /**
-     * Starts the time limit of a shutdown. When it is over, {@code interruption} runs. After the same time again, {@code
-     * giveUp} runs. The second time begins with the interruption, because after a pause of this process both would be
-     * over at once.
-     *
-     * @return the timers, to be cancelled when the method has returned
-     */
-    List<Timer.Task> limit(Shutdown limits, Runnable interruption, Runnable giveUp) {
-        return switch (limits.mode()) {
-            case INFINITY -> List.of();
-            case TIMEOUT -> {
-                List<Timer.Task> timers = new CopyOnWriteArrayList<>();
-                timers.add(after(limits.timeout(), () -> {
-                    interruption.run();
-                    timers.add(after(limits.timeout(), giveUp));
-                }));
-                yield timers;
-            }
-            case BRUTAL_KILL -> {
-                interruption.run();
-                yield List.of(after(BRUTAL_PATIENCE, giveUp));
-            }
-        };
-    }
-
-    Timer.Task after(Duration delay, Runnable action) {
-        return services.timer().after(delay, action, action); // a closed supervisor has no time left
+        return timers.anyActive() || instance.background.isActive();
     }
 }

@@ -30,14 +30,14 @@ final class ChildTimers {
     }
 
     private final class Entry implements ChildContext.Timer {
-        private final Runnable action;
+        private final Supplier<Work> work;
         private final boolean repeating;
         private final AtomicBoolean waiting = new AtomicBoolean();
         private volatile boolean cancelled;
         private volatile Timer.@Nullable Task future;
 
-        Entry(Runnable action, boolean repeating) {
-            this.action = action;
+        Entry(Supplier<Work> work, boolean repeating) {
+            this.work = work;
             this.repeating = repeating;
         }
 
@@ -48,14 +48,13 @@ final class ChildTimers {
             }
         }
 
-        void run() {
+        @Nullable
+        Work take() {
             waiting.set(false);
             if (!repeating) {
                 active.remove(this);
             }
-            if (!cancelled) {
-                action.run();
-            }
+            return cancelled ? null : work.get();
         }
 
         @Override
@@ -70,19 +69,19 @@ final class ChildTimers {
     }
 
     ChildContext.Timer once(Duration delay, Runnable action) {
-        Entry entry = new Entry(action, false);
+        Entry entry = new Entry(() -> Work.of(action), false);
         return register(entry, () -> timer.after(delay, entry::fire, entry::cancel));
     }
 
-    /** Runs an action as soon as the child is free. */
-    void now(Runnable action) {
+    /** Makes work due, which is made when the child is free. */
+    void now(Supplier<Work> work) {
         if (!closed) {
-            new Entry(action, false).fire();
+            new Entry(work, false).fire();
         }
     }
 
     ChildContext.Timer repeatedly(Duration initialDelay, Duration period, Runnable action) {
-        Entry entry = new Entry(action, true);
+        Entry entry = new Entry(() -> Work.of(action), true);
         return register(entry, () -> timer.atFixedRate(initialDelay, period, entry::fire));
     }
 
@@ -121,12 +120,11 @@ final class ChildTimers {
         return queue != null && !queue.isEmpty();
     }
 
-    /** Runs the next timer that is due, on the child's thread. */
-    void runNext() {
+    /** The work of the next timer that is due; null when that was cancelled. On the child's thread. */
+    @Nullable
+    Work takeNext() {
         Entry entry = dueQueue().poll();
-        if (entry != null) {
-            entry.run();
-        }
+        return entry == null ? null : entry.take();
     }
 
     void close() {

@@ -21,7 +21,6 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
 
     private static final int AHEAD = 32;
 
-    private final ChildInstance instance;
     private final BackgroundWork work;
     private final Handlers<T> handlers;
     private final int origin;
@@ -40,20 +39,18 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
         }
     }
 
-    private Consuming(ChildInstance instance, Handlers<T> handlers) {
-        this.instance = instance;
-        this.work = instance.background();
+    private Consuming(BackgroundWork work, Handlers<T> handlers) {
+        this.work = work;
         this.handlers = handlers;
-        this.origin = instance.process().stepNumber();
-        this.context =
-                work.services().calls().contexts().capture(instance.process().name());
+        this.origin = work.step();
+        this.context = work.services().calls().contexts().capture(work.name());
     }
 
     /** On the child's thread. */
-    static <T> Consumption begin(ChildInstance instance, Flow.Publisher<T> publisher, Handlers<T> handlers) {
+    static <T> Consumption begin(BackgroundWork work, Flow.Publisher<T> publisher, Handlers<T> handlers) {
         Objects.requireNonNull(publisher, "source");
-        Consuming<T> consuming = new Consuming<>(instance, handlers);
-        consuming.work.add(consuming);
+        Consuming<T> consuming = new Consuming<>(work, handlers);
+        work.add(consuming);
         try {
             publisher.subscribe(consuming);
         } catch (RuntimeException e) {
@@ -106,8 +103,8 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
         }
         if (waiting.incrementAndGet() > AHEAD) {
             cancelSource();
-            onError(new IllegalStateException("a publisher has sent more elements than child '"
-                    + instance.process().name() + "' has requested"));
+            onError(new IllegalStateException(
+                    "a publisher has sent more elements than child '" + work.name() + "' has requested"));
             return;
         }
         signal(() -> {

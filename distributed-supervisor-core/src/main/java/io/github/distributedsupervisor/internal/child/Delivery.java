@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.spi.ChildMailbox;
-import io.github.distributedsupervisor.spi.MessageObserver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -15,38 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param envelope the message
  * @param expiresAtNanos when the caller stops waiting for the answer
  * @param replyTo receives the reply, on any thread; must not block
- * @param handling tells the observer how this message is handled; null without an observer, and before the message is
- *     handled
  * @param task runs instead of a method of the child; null for a message
  */
 public record Delivery(
-        Envelope envelope,
-        long expiresAtNanos,
-        Consumer<Reply> replyTo,
-        MessageObserver.@Nullable Handling handling,
-        ChildMailbox.@Nullable Task task) {
+        Envelope envelope, long expiresAtNanos, Consumer<Reply> replyTo, ChildMailbox.@Nullable Task task) {
 
-    /** Without an observer. */
+    /** For a message. */
     public Delivery(Envelope envelope, long expiresAtNanos, Consumer<Reply> replyTo) {
-        this(envelope, expiresAtNanos, replyTo, null, null);
-    }
-
-    Delivery observedBy(MessageObserver.@Nullable Handling newHandling) {
-        return newHandling == null ? this : new Delivery(envelope, expiresAtNanos, replyTo, newHandling, task);
-    }
-
-    /** Tells the observer that the message was answered or, if it needs no answer, that it was handled. */
-    void ended(@Nullable Throwable failure) {
-        if (handling != null) {
-            handling.ended(failure);
-        }
-    }
-
-    /** Tells the observer that the child's method has returned. */
-    void left() {
-        if (handling != null) {
-            handling.left();
-        }
+        this(envelope, expiresAtNanos, replyTo, null);
     }
 
     /** When the message arrived at this node. */
@@ -78,7 +53,6 @@ public record Delivery(
                         replyTo.accept(reply);
                     }
                 },
-                null,
                 task);
     }
 

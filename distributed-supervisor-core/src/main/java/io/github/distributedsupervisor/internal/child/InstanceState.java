@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,8 +20,9 @@ final class InstanceState {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
 
-    private final ChildInstance instance;
-    private final ChildProcess process;
+    private final ChildObject child;
+    private final Ending ending;
+    private final OwnerLink owner;
     private final String name;
     private final ProcessServices services;
 
@@ -32,11 +35,12 @@ final class InstanceState {
     /** Null until the child has one. */
     private @Nullable Receipts receipts;
 
-    InstanceState(ChildInstance instance, ChildProcess process, ProcessServices services) {
-        this.instance = instance;
-        this.process = process;
-        this.name = process.name();
-        this.services = services;
+    InstanceState(InstanceParts parts) {
+        this.child = parts.child();
+        this.ending = parts.ending();
+        this.owner = parts.owner();
+        this.name = parts.name();
+        this.services = parts.services();
     }
 
     /** Gives a new instance what its record has saved. */
@@ -45,7 +49,7 @@ final class InstanceState {
             receipts = Receipts.of(saved, services.time().epochMillis());
         }
         byte[] state = Receipts.stateIn(saved);
-        if (state != null && instance.child() instanceof Stateful<?> stateful) {
+        if (state != null && child.get() instanceof Stateful<?> stateful) {
             restore(CapturedState.of(state), stateful);
         }
     }
@@ -57,7 +61,7 @@ final class InstanceState {
         return receipts;
     }
 
-    /** What a tombstone keeps; null for nothing. */
+    /** The receipts without the state, as a tombstone keeps them; null when there are none. */
     byte @Nullable [] onlyReceipts() {
         return receipts == null || receipts.bytes() == 0 ? null : receipts.addTo(new byte[0]);
     }
@@ -65,16 +69,16 @@ final class InstanceState {
     /** Captures the state of a child that keeps running. The capture at its stop reports what fails. */
     void captureAhead(Consumer<byte[]> keep) {
         try {
-            keep.accept(stateOf((Stateful<?>) instance.child()));
+            keep.accept(Objects.requireNonNull(collect().savedState()));
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             LOG.debug("could not capture the state of child '{}' ahead of its stop", name, LogText.of(e));
         }
     }
 
     /** Reports a class of states that cannot be saved now, and not first when a node stops. */
     void inspect() {
-        String why = instance.child() instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
+        String why = child.get() instanceof Stateful<?> stateful && services.codec() instanceof StateCodec codec
                 ? codec.inspectOnce(stateful)
                 : null;
         if (why != null) {
@@ -82,7 +86,7 @@ final class InstanceState {
                     "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
                     name,
                     LogText.of(why));
-            instance.owner().stateNotCaptured(process, why);
+            owner.stateNotCaptured(why);
         }
     }
 
@@ -96,15 +100,15 @@ final class InstanceState {
             CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
             otherState = kept.otherThan(stateful.stateVersion());
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             byte[] before = kept.other();
             // a durable child has answered calls from the newest state
             if (before == null
-                    || instance.isDurable()
+                    || child.isDurable()
                     || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
-            instance.makeAgain(); // the state may have been restored in part
+            child.make(); // the state may have been restored in part
 
             restoreOther(before, e);
             otherState = kept.newest();
@@ -113,21 +117,21 @@ final class InstanceState {
 
     private void restoreOther(byte[] before, Throwable newestFailed) throws Exception {
         try {
-            CapturedState.restore((Stateful<?>) instance.child(), before, true, services.codec());
+            CapturedState.restore((Stateful<?>) child.get(), before, true, services.codec());
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             newestFailed.addSuppressed(e);
             throw unreadable(newestFailed);
         }
         String why = FailureText.summaryOf(newestFailed) + "; it continues from its last state of version "
                 + CapturedState.versionOf(before);
         LOG.warn("child '{}' cannot read its newest state: {}", name, LogText.of(why));
-        instance.owner().stateUnreadable(process, why);
+        owner.stateUnreadable(why);
     }
 
     private ChildStateUnreadableException unreadable(Throwable cause) {
         String why = FailureText.summaryOf(cause);
-        instance.owner().stateUnreadable(process, why + "; the child does not start, and its saved state is kept");
+        owner.stateUnreadable(why + "; the child does not start, and its saved state is kept");
         return new ChildStateUnreadableException(
                 "child '" + name + "' does not start here, because its saved state cannot be read: " + why
                         + ". The state is kept, and the child continues from it on a node whose class can read it. To"
@@ -140,56 +144,54 @@ final class InstanceState {
      * failure, the next instance continues from the last checkpoint.
      */
     byte @Nullable [] capture() {
-        if (instance.isDisposed() || !(instance.child() instanceof Stateful<?> stateful)) {
+        if (child.isDisposed() || !(child.get() instanceof Stateful)) {
             return null;
         }
         try {
             pruneReceipts();
-            return stateOf(stateful);
+            return collect().savedState();
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             LOG.warn(
                     "could not capture the state of child '{}'; it continues from its last checkpoint",
                     name,
                     LogText.of(e));
-            instance.owner().stateNotCaptured(process, FailureText.summaryOf(e));
+            owner.stateNotCaptured(FailureText.summaryOf(e));
             return null;
         }
     }
 
     /**
-     * Merges the state of another instance after a network split. If {@code mergeState} throws an exception, the child
-     * crashes. If the state cannot be read, this is reported and the state is ignored.
+     * Prepares the call of {@code mergeState} with the state of another instance, after a network split. Null when there is
+     * nothing to merge. If the state cannot be read, this is reported and the state is ignored.
      */
-    void mergeState(byte[] other, byte @Nullable [] common) {
-        if (!(instance.child() instanceof Stateful<?> stateful)) {
-            return;
+    @Nullable
+    Runnable merging(byte[] other, byte @Nullable [] common) {
+        if (!(child.get() instanceof Stateful<?> stateful)) {
+            return null;
         }
         if (Receipts.areIn(other)) {
-            return; // its unsaved calls are repeated, and would count twice
+            return null; // its unsaved calls are repeated, and would count twice
         }
-        Runnable merging;
         try {
-            merging = CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec());
+            return CapturedState.merging(stateful, other, Receipts.stateIn(common), services.codec());
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             String why = FailureText.summaryOf(e)
                     + "; this state of another instance, which ran during a network split, is ignored";
-            instance.owner().stateUnreadable(process, why);
-            return;
+            owner.stateUnreadable(why);
+            return null;
         }
-        instance.guard(merging);
-        instance.saveIfDurable();
     }
 
-    /** The bytes to save. Receipts that expire are no reason for a write, so they go with the next change. */
-    byte[] stateOf(Stateful<?> stateful) {
-        byte[] state = withoutReceipts(stateful);
+    /** The state and the receipts. Receipts that expire are no reason for a write, so they go with the next change. */
+    ChildChange collect() {
+        byte[] state = withoutReceipts((Stateful<?>) child.get());
         if (!Arrays.equals(state, last)) {
             pruneReceipts();
         }
-        last = instance.isDurable() ? state : null;
-        return receipts == null ? state : receipts.addTo(state);
+        last = child.isDurable() ? state : null;
+        return ChildChange.ofState(state, onlyReceipts());
     }
 
     private void pruneReceipts() {
@@ -214,9 +216,9 @@ final class InstanceState {
     /** For a comparison; null when the state cannot be captured, as may be the case before the first message. */
     byte @Nullable [] current() {
         try {
-            return withoutReceipts((Stateful<?>) instance.child());
+            return withoutReceipts((Stateful<?>) child.get());
         } catch (Throwable e) {
-            instance.reportIfFatal(e);
+            ending.reportIfFatal(e);
             return null;
         }
     }

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** A method of a child with a time limit. It either returns in time or is abandoned. Thread-safe. */
 final class LimitedMethod {
 
-    private final ChildProcess process;
+    private final StopLimits limits;
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile List<Timer.Task> timers = List.of();
 
-    LimitedMethod(ChildProcess process) {
-        this.process = process;
+    LimitedMethod(StopLimits limits) {
+        this.limits = limits;
     }
 
     /** Marks the method as ended. Returns true only for the first call; that caller then reports the result. */
@@ -38,16 +38,16 @@ final class LimitedMethod {
      * @param giveUp runs when the method ignores its interruption; its thread still runs the method
      */
     void limit(Shutdown shutdown, Runnable giveUp) {
-        timers = process.limit(
+        timers = limits.start(
                 shutdown,
                 () -> {
                     if (!isOver()) {
-                        process.interrupt();
+                        limits.interrupt();
                     }
                 },
                 () -> {
                     if (end()) {
-                        process.interrupt(); // the method may have begun after the first interruption
+                        limits.interrupt(); // the method may have begun after the first interruption
                         giveUp.run();
                     }
                 });

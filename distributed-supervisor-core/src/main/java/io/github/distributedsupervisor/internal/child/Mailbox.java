@@ -152,6 +152,15 @@ public final class Mailbox {
         space.release(delivery.envelope().size());
     }
 
+    /** Counts other memory that messages have caused; negative to free it. */
+    void count(long bytes) {
+        space.add(bytes);
+    }
+
+    boolean exceedsMemory() {
+        return space.isExceeded();
+    }
+
     synchronized boolean isOpen() {
         return door != Door.SEALED;
     }

@@ -1,348 +1,291 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
-import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Map;
+import io.github.distributedsupervisor.spi.MessageObserver;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Passes messages to a child and sends its answers. Decides which exceptions are answers and which are crashes. Used on
- * the child's thread only.
- */
+/** Makes the work for messages: finds their methods, and turns results into replies. Used on the child's thread only. */
 final class MessageHandling {
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
 
-    private final String name;
-    private final ChildInstance instance;
+    private final InstanceParts parts;
+    private final ChildObject child;
     private final ProcessServices services;
-    private final InstanceMaker maker;
-    // messages whose answer is not complete yet, compared by identity; created on first use, because most children
-    // answer at once
-    private Set<Delivery> awaited = Set.of();
-    private volatile boolean awaits;
-    private volatile Set<String> answers;
-    private MessageTraits traits = MessageTraits.NONE;
-    private Map<String, OnceMethod> onceMethods = Map.of();
-    private @Nullable OnceCalls once;
+    private final Crashes crashes;
+    private final FailedCommits commits;
+    private final BackgroundWork background;
+    private final OnceCalls once;
 
-    MessageHandling(String name, ChildInstance instance, ProcessServices services, InstanceMaker maker) {
-        this.name = name;
-        this.instance = instance;
-        this.services = services;
-        this.maker = maker;
-        this.answers = maker.answers();
+    MessageHandling(
+            InstanceParts parts, Crashes crashes, FailedCommits commits, BackgroundWork background, OnceCalls once) {
+        this.parts = parts;
+        this.child = parts.child();
+        this.services = parts.services();
+        this.crashes = crashes;
+        this.commits = commits;
+        this.background = background;
+        this.once = once;
     }
 
-    /** Replaces the exceptions that the spec lists as answers. Can be called on any thread. */
-    void follow(Set<String> newAnswers) {
-        answers = newAnswers;
+    Work workFor(Delivery delivery) {
+        return new Message(delivery.hasCaller() && child.maker.losesAnswer() ? delivery.losingAnswer() : delivery);
     }
 
-    /** Reads the annotation of a new child's class, and lets its factory use the mailbox. */
-    void begin(Child child) {
-        ChildFactory factory = maker.factory();
-        Class<?> type = factory == null ? child.getClass() : factory.classOf(child);
-        traits = MessageTraits.of(type);
-        onceMethods = OnceMethod.allOf(type);
-        if (factory != null) {
-            factory.reportTransactions(child, instance.commits::begin);
-            factory.attach(child, new TaskMailbox(name, instance.process().mailbox(), services));
+    private final class Message implements Work {
+
+        private final Delivery delivery;
+        private final Envelope envelope;
+        private final ChildMailbox.@Nullable Task task;
+        private @Nullable Object message;
+        private @Nullable Runnable leaveContext;
+        private MessageObserver.@Nullable Handling observer;
+
+        /** Null unless the call takes effect once. */
+        private OnceCalls.@Nullable Begun receipt;
+
+        /** Null until it is known, and for a message that needs no answer. */
+        private @Nullable Reply reply;
+
+        private @Nullable Throwable failure;
+        private boolean refused;
+
+        Message(Delivery delivery) {
+            this.delivery = delivery;
+            this.envelope = delivery.envelope();
+            this.task = delivery.task();
         }
-    }
 
-    void handle(Delivery delivery) {
-        Envelope envelope = delivery.envelope();
-        ChildMailbox.Task task = delivery.task();
-        Object message;
-        Runnable leaveContext;
-        try {
-            message = task != null
-                    ? task
-                    : Objects.requireNonNull(envelope.payload().value(services.codec()), "the decoded message is null");
-            leaveContext = services.calls().contexts().restore(envelope.headers());
-        } catch (Throwable e) {
-            instance.reportIfFatal(e);
-            LOG.warn("child '{}' cannot read a message: {}", name, LogText.of(FailureText.summaryOf(e)));
-            delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
-            return;
-        }
-        try {
-            Delivery admitted = admit(delivery, message);
-            if (admitted != null) {
-                receive(task != null ? admitted : observed(admitted, message), message);
-            }
-        } finally {
-            leaveContext.run();
-        }
-    }
-
-    /** Null when the call takes effect once, and was answered without its method. */
-    private @Nullable Delivery admit(Delivery delivery, Object message) {
-        Envelope.Kind kind = delivery.envelope().kind();
-        boolean numbered = kind == Envelope.Kind.INVOKE_ONCE;
-        if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
-                || !(numbered || (kind == Envelope.Kind.INVOKE && onceMethods.containsKey(signature)))) {
+        @Override
+        public Delivery delivery() {
             return delivery;
         }
-        try {
-            if (once == null) {
-                once = new OnceCalls(instance, services);
+
+        @Override
+        public Admission admit() {
+            Object read = read();
+            if (read == null) {
+                return Admission.SKIPPED;
             }
-            return once.admit(delivery, call, onceMethods.get(signature));
-        } catch (Throwable e) {
-            instance.reportIfFatal(e);
-            delivery.reply(
-                    new Reply.Invalid("the call cannot be compared with earlier ones: " + FailureText.summaryOf(e)));
-            return null;
+            message = read;
+            OnceCalls.Verdict verdict = once.admit(delivery, read);
+            if (verdict instanceof OnceCalls.Answered answered) {
+                reply = answered.reply();
+                return reply == null ? Admission.SKIPPED : Admission.ANSWERED;
+            }
+            receipt = (OnceCalls.Begun) verdict;
+            Observing observing = services.observing();
+            if (observing != null && task == null) {
+                observer = observing.handling(
+                        envelope, read, child.maker.type(), parts.owner().incarnation());
+            }
+            return Admission.RUN;
         }
-    }
 
-    private Delivery observed(Delivery delivery, Object message) {
-        Observing observing = services.observing();
-        return observing == null
-                ? delivery
-                : delivery.observedBy(observing.handling(
-                        delivery.envelope(),
-                        message,
-                        maker.type(),
-                        instance.process().incarnation()));
-    }
+        /** Also gives the thread the sender's context. Null when the message is refused. */
+        private @Nullable Object read() {
+            try {
+                Object read = task != null
+                        ? task
+                        : Objects.requireNonNull(
+                                envelope.payload().value(services.codec()), "the decoded message is null");
+                leaveContext = services.calls().contexts().restore(envelope.headers());
+                return read;
+            } catch (Throwable e) {
+                parts.ending().reportIfFatal(e);
+                LOG.warn("child '{}' cannot read a message: {}", child.name, LogText.of(FailureText.summaryOf(e)));
+                delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
+                return null;
+            }
+        }
 
-    private void receive(Delivery delivery, Object message) {
-        Envelope envelope = delivery.envelope();
-        ChildMailbox.Task task = delivery.task();
-        CurrentChild current = CurrentChild.enter(name, envelope.callers());
-        Throwable failure = null;
-        try {
-            Child receiver = instance.child();
+        @Override
+        public @Nullable Object run() throws Throwable {
+            Child receiver = child.get();
+            Object read = Objects.requireNonNull(message);
             switch (envelope.kind()) {
-                case CALL -> answer(delivery, () -> task != null ? task.run(receiver) : receiver.onCall(message));
-                case INVOKE, INVOKE_ONCE, SUBSCRIBE ->
-                    answer(
-                            delivery,
-                            () -> services.invoker().invoke(envelope, message, receiver, instance.background()));
-                case STREAM_SIGNAL -> delivery.reply(Reply.Refused.NOT_HERE);
+                case CALL -> {
+                    return task != null ? task.run(receiver) : receiver.onCall(read);
+                }
+                case INVOKE, INVOKE_ONCE, SUBSCRIBE -> {
+                    return services.invoker().invoke(envelope, read, receiver, background);
+                }
+                case STREAM_SIGNAL -> reply = Reply.Refused.NOT_HERE;
                 case INVOKE_CAST -> {
                     delivery.reply(Reply.Accepted.INSTANCE);
-                    ChildMethods.of(receiver.getClass()).invoke(receiver, message);
+                    ChildMethods.of(receiver.getClass()).invoke(receiver, read);
                 }
                 case CAST -> {
                     delivery.reply(Reply.Accepted.INSTANCE);
-                    receiver.onCast(message);
+                    receiver.onCast(read);
                 }
                 case SEND -> {
                     delivery.reply(Reply.Accepted.INSTANCE);
-                    receiver.onMessage(message);
+                    receiver.onMessage(read);
                 }
             }
-        } catch (Throwable e) {
-            failure = e;
-            if (isCrash(e) && !isRefusal(e)) {
-                instance.requestEnd(e);
+            return null;
+        }
+
+        @Override
+        public void returned(@Nullable Object result) {
+            if (reply == null && envelope.kind().isAnswered()) {
+                conclude(answerOf(task != null ? null : result));
             }
-            instance.commits.ended(e, true);
-            if (!instance.crashed()) {
-                logUnanswered(e);
+        }
+
+        private Reply answerOf(@Nullable Object result) {
+            try {
+                Payload payload = Payload.of(result, services.codec());
+                payload.check(services.limits(), child.name);
+                // encoded now, because the thread that sends a held answer must not run code of the application
+                return new Reply.Answer(child.isDurable() ? payload.encoded(services.codec()) : payload);
+            } catch (MessageTooLargeException e) {
+                return Reply.TooLarge.of(e);
+            } catch (InvalidMessageException e) {
+                return new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
             }
-        } finally {
-            current.leave();
+        }
+
+        @Override
+        public boolean isCrash(Throwable thrown) {
+            refused = !child.isDisposed() && child.isRefusal(child.get(), thrown);
+            return !refused && crashes.isCrash(thrown);
+        }
+
+        @Override
+        public void threw(Throwable thrown, boolean isCrash) {
+            failure = thrown;
+            commits.ended(thrown, task == null);
+            if (!delivery.hasCaller() && !parts.ending().crashed()) {
+                LOG.warn(
+                        "child '{}' threw an exception while it handled a message that needs no answer",
+                        child.name,
+                        LogText.of(thrown));
+            }
             if (!envelope.kind().isAnswered()) {
-                delivery.ended(failure);
+                return;
             }
-            delivery.left();
+            if (thrown instanceof UncallableException) {
+                conclude(new Reply.Invalid(FailureText.messageOf(thrown)));
+            } else {
+                Thrown copy = task != null ? null : services.calls().writer().write(thrown);
+                conclude(Reply.Failed.of(thrown, isCrash, refused, copy));
+            }
+        }
+
+        /** The receipt is complete before the turn's change is collected. */
+        private void conclude(Reply given) {
+            reply = receipt == null ? given : once.end(receipt, given);
+        }
+
+        @Override
+        public void cutShort() {
+            String why = "the child stopped before its answer was complete";
+            failure = new CancellationException(why);
+            conclude(new Reply.Lost(why));
+            send(Objects.requireNonNull(reply));
+            finished();
+        }
+
+        @Override
+        public HeldAnswers.@Nullable Answer answer() {
+            Reply ready = reply;
+            if (ready == null) {
+                return null;
+            }
+            if (task != null && !parts.ending().terminates()) {
+                send(ready); // its submitter only learns that it has run
+                return null;
+            }
+            return new HeldReply(ready, delivery, receipt == null ? List.of() : receipt.repetitions());
+        }
+
+        /** An answer that a reentrant child completes after its crash has no state behind it. */
+        @Override
+        public void takenBack(Throwable crash) {
+            if (reply != null) {
+                send(reply instanceof Reply.Answer && task == null ? new Reply.Lost("the child has crashed") : reply);
+            }
+        }
+
+        @Override
+        public void notCaptured(Throwable cause) {
+            if (reply != null) {
+                send(Reply.Failed.of(cause, true));
+            }
+        }
+
+        private void send(Reply last) {
+            new HeldReply(last, delivery, receipt == null ? List.of() : receipt.repetitions()).release(null);
+        }
+
+        @Override
+        public void finished() {
+            if (observer != null) {
+                observer.ended(failure);
+            }
+        }
+
+        @Override
+        public void left() {
+            try {
+                if (observer != null) {
+                    observer.left();
+                }
+            } finally {
+                if (leaveContext != null) {
+                    leaveContext.run();
+                }
+            }
+        }
+
+        @Override
+        public boolean isRepeated() {
+            return receipt != null;
         }
     }
 
-    private void logUnanswered(Throwable failure) {
-        LOG.warn(
-                "child '{}' threw an exception while it handled a message that needs no answer",
-                name,
-                LogText.of(failure));
-    }
+    /** @param repetitions calls that have arrived while their original was open, and get the same reply */
+    private record HeldReply(Reply reply, Delivery delivery, List<Delivery> repetitions) implements HeldAnswers.Answer {
 
-    /** Calls the child and returns its answer. */
-    private interface Handler {
-        @Nullable
-        Object handle() throws Throwable;
-    }
+        @Override
+        public void release(@Nullable Throwable failure) {
+            Reply sent = failure == null
+                    ? reply
+                    : new Reply.Lost("the backups or the store have not confirmed its change: "
+                            + FailureText.summaryOf(failure));
+            delivery.reply(sent);
+            repetitions.forEach(each -> each.reply(sent));
+        }
 
-    private void answer(Delivery delivery, Handler handler) {
-        Object answer;
-        try {
-            answer = handler.handle();
-        } catch (Throwable e) {
-            fail(delivery, e);
-            return;
+        @Override
+        public long bytes() {
+            Thrown thrown = reply instanceof Reply.Failed failed ? failed.thrown() : null;
+            return delivery.envelope().size()
+                    + (reply instanceof Reply.Answer answer ? answer.payload().size() : 0)
+                    + (thrown == null ? 0 : thrown.size());
         }
-        if (answer instanceof CompletionStage<?> later) {
-            answerLater(delivery, later.toCompletableFuture());
-        } else {
-            succeed(delivery, answer);
-        }
-    }
 
-    /**
-     * Sends the answer when the future is complete. Until then the next message waits, unless the child is reentrant.
-     * No thread is blocked.
-     */
-    private void answerLater(Delivery delivery, CompletableFuture<?> answer) {
-        if (awaited.isEmpty()) {
-            awaited = Collections.newSetFromMap(new IdentityHashMap<>());
+        @Override
+        public boolean isExpired(long nowNanos) {
+            return delivery.isExpired(nowNanos) && repetitions.stream().allMatch(each -> each.isExpired(nowNanos));
         }
-        awaited.add(delivery);
-        Termination ending = instance.termination();
-        if (ending != null) {
-            ending.askedBy(delivery);
-        }
-        instance.process().mailbox().retain(delivery);
-        awaits = true;
-        if (answer.isDone()) {
-            answer.whenCompleteAsync((value, failure) -> answerAwaited(delivery, value, failure), Runnable::run);
-            return;
-        }
-        ChildProcess waiting = instance.process();
-        answer.whenCompleteAsync(
-                (value, failure) -> waiting.order(() -> answerAwaited(delivery, value, failure)), Runnable::run);
-    }
-
-    private void answerAwaited(Delivery delivery, @Nullable Object value, @Nullable Throwable failure) {
-        if (awaited.isEmpty() || !awaited.remove(delivery)) {
-            return; // the child has stopped, and the caller was told
-        }
-        instance.process().mailbox().release(delivery);
-        awaits = !awaited.isEmpty();
-        if (failure == null) {
-            succeed(delivery, value);
-        } else {
-            boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
-            fail(delivery, wrapped ? Objects.requireNonNull(failure.getCause()) : failure);
-        }
-    }
-
-    /** Whether the answer to a message is not complete yet. Can be called on any thread. */
-    boolean awaitsAnswer() {
-        return awaits;
-    }
-
-    boolean awaits(Delivery delivery) {
-        return awaits && awaited.contains(delivery);
-    }
-
-    Duration ageOfOpenAnswers() {
-        long now = services.time().nanos();
-        return Duration.ofNanos(awaited.stream()
-                .mapToLong(open -> now - open.arrivedAtNanos())
-                .max()
-                .orElse(0));
-    }
-
-    /** Whether other messages may be handled before an answer is complete. */
-    boolean reentrant() {
-        return traits.reentrant();
-    }
-
-    /** Fails all answers that are not complete, because the child stops. */
-    void giveUpAnswers() {
-        Termination ending = instance.termination();
-        if (awaits && (ending != null ? !ending.isAnswered() : once != null && once.anyRuns())) {
-            instance.takeBack();
-        }
-        Set<Delivery> lost = awaited;
-        awaited = Set.of();
-        awaits = false;
-        for (Delivery delivery : lost) {
-            instance.process().mailbox().release(delivery);
-            delivery.reply(new Reply.Lost("the child stopped before its answer was complete"));
-            delivery.ended(new CancellationException("the child stopped before its answer was complete"));
-        }
-    }
-
-    private void succeed(Delivery delivery, @Nullable Object answer) {
-        Reply reply;
-        try {
-            Payload payload = Payload.of(delivery.task() != null ? null : answer, services.codec());
-            payload.check(services.limits(), name);
-            reply = new Reply.Answer(payload);
-        } catch (MessageTooLargeException e) {
-            reply = Reply.TooLarge.of(e);
-        } catch (InvalidMessageException e) {
-            reply = new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
-        }
-        reply(delivery, reply);
-        delivery.ended(null);
-    }
-
-    private void reply(Delivery delivery, Reply reply) {
-        Termination ending = instance.termination();
-        if (ending == null || instance.isDurable()) {
-            delivery.reply(reply); // DurableAnswers holds it, after its receipt is complete
-        } else {
-            ending.hold(delivery, reply);
-        }
-    }
-
-    private void fail(Delivery delivery, Throwable failure) {
-        boolean refused = isRefusal(failure);
-        boolean crashed = !refused && isCrash(failure);
-        if (crashed) {
-            instance.requestEnd(failure);
-        }
-        instance.commits.ended(failure, delivery.task() == null);
-        if (delivery.task() != null && !instance.crashed()) {
-            logUnanswered(failure);
-        }
-        if (failure instanceof UncallableException) {
-            delivery.reply(new Reply.Invalid(FailureText.messageOf(failure)));
-        } else {
-            Thrown thrown =
-                    delivery.task() != null ? null : services.calls().writer().write(failure);
-            reply(delivery, Reply.Failed.of(failure, crashed, refused, thrown));
-        }
-        delivery.ended(failure);
-    }
-
-    private boolean isRefusal(Throwable e) {
-        ChildFactory factory = maker.factory();
-        return e instanceof RuntimeException
-                && factory != null
-                && !instance.isDisposed()
-                && factory.isRefusal(instance.child(), e);
-    }
-
-    boolean isCrash(Throwable e) {
-        return (e instanceof RuntimeException
-                        && !(e instanceof ChildReplyException
-                                || e instanceof RetryLaterException
-                                || e instanceof UncallableException
-                                || instance.commits.cameAfterCommit(e)
-                                || traits.isAnswer(e, answers, services.calls().answers())))
-                || e instanceof Error;
     }
 }

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.calls.Rejection;
-import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -14,41 +14,91 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the calls of one instance take effect once: notes a receipt before the method begins, and answers repetitions from
- * it. All replies pass {@link DurableAnswers}, so none leaves before its receipt is saved. Used on the child's thread only.
+ * it. Receipts are part of the turn's change, so no reply leaves before its receipt is saved. Used on the child's thread only.
  */
 final class OnceCalls {
 
     /** A key outlasts the timeout of its call by this time, because the sender repeats the call until then. */
     private static final long MARGIN_MILLIS = 60_000;
 
-    private final ChildInstance instance;
-    private final ProcessServices services;
-    private final Receipts receipts;
+    /** What becomes of a call that takes effect once. */
+    sealed interface Verdict {}
 
-    /** The calls whose answer is not complete, each with the repetitions that wait for it. */
-    private final Map<Receipts.Id, Running> running = new HashMap<>();
+    /** @param reply null when it gets the reply of its original, which is still open */
+    record Answered(@Nullable Reply reply) implements Verdict {}
 
-    private record Running(Receipts.Receipt receipt, List<Delivery> repetitions) {}
+    /** A call whose method runs. */
+    static final class Begun implements Verdict {
+        private final Receipts.Id id;
+        private final Receipts.Receipt receipt;
+        private final long keepMillis;
+        private final long deadline;
+        private final List<Delivery> repetitions = new ArrayList<>();
 
-    OnceCalls(ChildInstance instance, ProcessServices services) {
-        this.instance = instance;
-        this.services = services;
-        this.receipts = instance.state().receipts();
+        // what the child was like before, for a call that turns out to have no effect
+        private byte @Nullable [] state;
+        private int reminderChanges;
+        private int step;
+
+        private Begun(Receipts.Id id, Receipts.Receipt receipt, long keepMillis, long deadline) {
+            this.id = id;
+            this.receipt = receipt;
+            this.keepMillis = keepMillis;
+            this.deadline = deadline;
+        }
+
+        List<Delivery> repetitions() {
+            return repetitions;
+        }
     }
 
-    /**
-     * Decides whether a method runs.
-     *
-     * @param declared the method as the class of the child declares it; null if only the sender knows its annotations
-     * @return the delivery to handle; null when the call is answered without the method
-     */
+    private final InstanceParts parts;
+    private final ProcessServices services;
+    private final InstanceState state;
+    private final Reminders reminders;
+    private final FailedCommits commits;
+    private Map<String, OnceMethod> methods = Map.of();
+
+    /** The calls whose answer is not complete. Created on first use. */
+    private Map<Receipts.Id, Begun> running = Map.of();
+
+    OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders, FailedCommits commits) {
+        this.parts = parts;
+        this.services = parts.services();
+        this.state = state;
+        this.reminders = reminders;
+        this.commits = commits;
+    }
+
+    /** Reads the annotations of a new child's class. */
+    void begin(Class<?> type) {
+        methods = OnceMethod.allOf(type);
+    }
+
+    /** Decides whether the method of a message runs. Null for a message that nobody repeats, which always does. */
     @Nullable
-    Delivery admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
+    Verdict admit(Delivery delivery, Object message) {
+        Envelope.Kind kind = delivery.envelope().kind();
+        if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
+                || !(kind == Envelope.Kind.INVOKE_ONCE
+                        || (kind == Envelope.Kind.INVOKE && methods.containsKey(signature)))) {
+            return null;
+        }
+        try {
+            return admit(delivery, call, methods.get(signature));
+        } catch (Throwable e) {
+            parts.ending().reportIfFatal(e);
+            return new Answered(
+                    new Reply.Invalid("the call cannot be compared with earlier ones: " + FailureText.summaryOf(e)));
+        }
+    }
+
+    /** @param declared the method as the class of the child declares it; null if only the sender knows its annotations */
+    private @Nullable Verdict admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
         OnceMethod method =
                 declared != null && (number == null || declared.keyIndex() >= 0 || declared.obstacle() != null)
@@ -56,39 +106,33 @@ final class OnceCalls {
                         : Objects.requireNonNull(number).method();
         Reply refusal = refusalOf(method, message);
         if (refusal != null) {
-            delivery.reply(refusal);
-            return null;
+            return new Answered(refusal);
         }
         OnceCall call =
                 OnceCall.of(method, number, message, delivery.envelope().headers(), services.calls(), services.codec());
         if (call == null) {
-            return delivery;
+            return null;
         }
         long now = services.time().epochMillis();
         long deadline = number == null ? now : now + delivery.envelope().remainingMillis();
+        Receipts receipts = state.receipts();
         receipts.prune(now);
         if (number != null && !call.id().isKey()) {
             receipts.heardFrom(number.sender(), number.lowestOpen(), deadline + OnceMethod.SHORTEST.toMillis());
         }
-        if (joinsRunning(call, delivery)) {
-            return null;
+        Begun original = running.get(call.id());
+        if (original != null) {
+            return join(original, call, delivery);
         }
-        Reply reply = replyWithoutRunning(call);
-        if (reply != null) {
-            delivery.reply(reply);
-            return null;
-        }
-        return begin(
-                call,
-                delivery,
-                () -> Math.max(services.time().epochMillis() + method.keepMillis(), deadline + MARGIN_MILLIS));
+        Reply reply = replyWithoutRunning(call, receipts);
+        return reply != null ? new Answered(reply) : begin(call, method.keepMillis(), deadline);
     }
 
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
         OnceRules rules = services.calls().once();
         String unsafe = method.obstacle() != null
                 ? method.obstacle()
-                : instance.isDurable()
+                : parts.child().isDurable()
                         ? rules.whyUnsafe()
                         : "its state is not saved with each call. Annotate its class with @Durable";
         String why = unsafe != null ? unsafe : rules.earlierNodes();
@@ -107,30 +151,20 @@ final class OnceCalls {
                 : null;
     }
 
-    boolean anyRuns() {
-        return !running.isEmpty();
-    }
-
     private String onThisNode() {
         return "on node '" + services.node().get().name() + "'";
     }
 
-    private boolean joinsRunning(OnceCall call, Delivery repetition) {
-        Running original = running.get(call.id());
-        if (original == null) {
-            return false;
+    private Verdict join(Begun original, OnceCall call, Delivery repetition) {
+        Reply refusal = call.refusalBy(original.receipt);
+        if (refusal == null) {
+            parts.mailbox().retain(repetition);
+            original.repetitions.add(repetition);
         }
-        Reply refusal = call.refusalBy(original.receipt());
-        if (refusal != null) {
-            repetition.reply(refusal);
-        } else {
-            instance.process().mailbox().retain(repetition);
-            original.repetitions().add(repetition);
-        }
-        return true;
+        return new Answered(refusal);
     }
 
-    private @Nullable Reply replyWithoutRunning(OnceCall call) {
+    private @Nullable Reply replyWithoutRunning(OnceCall call, Receipts receipts) {
         if (receipts.isClosed(call.id())) {
             return Reply.Failed.of(Rejection.INTERRUPTED, "has got a call for which its sender no longer waits");
         }
@@ -146,60 +180,54 @@ final class OnceCalls {
                         + ", and none has expired; nothing was executed. Slow down, return smaller answers, or raise distributed-supervisor.max-receipts-size");
     }
 
-    private Delivery begin(OnceCall call, Delivery delivery, LongSupplier until) {
-        byte[] before = call.id().isKey() ? instance.state().lastOrCurrent() : null;
-        Receipts.Receipt open = call.openReceipt(
-                until.getAsLong(),
-                receipts.bytesOfDetails() < services.calls().once().maxBytes());
-        receipts.put(open);
-        List<Delivery> repetitions = new ArrayList<>();
-        running.put(call.id(), new Running(open, repetitions));
-        int reminders = instance.reminderChanges;
-        int step = instance.process().stepNumber();
-        return new Delivery(delivery.envelope(), delivery.expiresAtNanos(), given -> {
-            running.remove(call.id());
-            if (given instanceof Reply.Failed && instance.process().wasInterrupted()) {
-                instance.takeBack(); // a stop can cause any exception
-            }
-            Reply reply = instance.crashedThroughNoFault()
-                    ? new Reply.Lost("the child was stopped during the call")
-                    : encoded(given);
-            if (call.id().isKey() && reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
-                receipts.cancel(call.id());
-                boolean ranAlone = !instance.messages().reentrant()
-                        || step == instance.process().stepNumber();
-                if (ranAlone && !instance.crashed() && !isAsBefore(before)) {
-                    instance.commits.putOff(failed.message());
-                }
-            } else if (isRefusal(reply)
-                    && reminders == instance.reminderChanges
-                    && before != null
-                    && isAsBefore(before)) {
-                receipts.cancel(call.id());
-            } else if (!instance.crashed() && !(reply instanceof Reply.Lost)) {
-                receipts.put(open.ended(until.getAsLong(), KeptAnswer.of(reply, services.codec())));
-            }
-            delivery.reply(reply);
-            for (Delivery repetition : repetitions) {
-                instance.process().mailbox().release(repetition);
-                repetition.reply(reply);
-            }
-        });
+    private Begun begin(OnceCall call, long keepMillis, long deadline) {
+        boolean withFields =
+                state.receipts().bytesOfDetails() < services.calls().once().maxBytes();
+        Begun begun =
+                new Begun(call.id(), call.openReceipt(until(keepMillis, deadline), withFields), keepMillis, deadline);
+        begun.state = call.id().isKey() ? state.lastOrCurrent() : null;
+        begun.reminderChanges = reminders.changes();
+        begun.step = parts.thread().step();
+        state.receipts().put(begun.receipt);
+        running = running instanceof HashMap ? running : new HashMap<>();
+        running.put(call.id(), begun);
+        return begun;
     }
 
-    private boolean isAsBefore(byte @Nullable [] state) {
-        return instance.termination() == null
-                && Arrays.equals(state, instance.state().current());
+    private long until(long keepMillis, long deadline) {
+        return Math.max(services.time().epochMillis() + keepMillis, deadline + MARGIN_MILLIS);
     }
 
-    private Reply encoded(Reply reply) {
-        try {
-            return reply instanceof Reply.Answer answer
-                    ? new Reply.Answer(Payload.ofBytes(answer.payload().bytes(services.codec())))
-                    : reply;
-        } catch (RuntimeException e) {
-            return new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
+    /** Completes the receipt of a call, and returns the reply for its caller. */
+    Reply end(Begun call, Reply given) {
+        Ending ending = parts.ending();
+        running.remove(call.id);
+        call.repetitions.forEach(parts.mailbox()::release);
+        if (given instanceof Reply.Failed && ending.wasInterrupted()) {
+            ending.takeBack(); // a stop can cause any exception
         }
+        Reply reply = ending.crashedThroughNoFault() ? new Reply.Lost("the child was stopped during the call") : given;
+        if (call.id.isKey() && reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
+            state.receipts().cancel(call.id);
+            boolean ranAlone = !parts.child().traits().reentrant()
+                    || call.step == parts.thread().step();
+            if (ranAlone && !ending.crashed() && !isAsBefore(call)) {
+                commits.putOff(failed.message());
+            }
+        } else if (isRefusal(reply)
+                && call.reminderChanges == reminders.changes()
+                && call.state != null
+                && isAsBefore(call)) {
+            state.receipts().cancel(call.id);
+        } else if (!ending.crashed() && !(reply instanceof Reply.Lost)) {
+            byte[] answer = KeptAnswer.of(reply, services.codec());
+            state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
+        }
+        return reply;
+    }
+
+    private boolean isAsBefore(Begun call) {
+        return !parts.ending().terminates() && Arrays.equals(call.state, state.current());
     }
 
     /** Such a call does not use up its key. But an interceptor can also refuse the result, so the state is compared too. */

@@ -5,10 +5,13 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildContext.Timer;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.Consumption;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Schedule;
+import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Settings;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,29 +29,56 @@ final class ProcessContext implements ChildContext {
     /** Limits the size of a record, which contains all reminders of its child. */
     private static final int MOST_REMINDERS = 10_000;
 
-    private final ChildProcess process;
+    private final InstanceParts parts;
     private final ProcessServices services;
     private final ChildTimers timers;
+    private final Reminders reminders;
+    private final Turns turns;
+    private final BackgroundWork background;
+    private final Waits waits;
 
-    ProcessContext(ChildProcess process, ProcessServices services, ChildTimers timers) {
-        this.process = process;
-        this.services = services;
+    /** Whether the instance has taken its last turn. On the child's thread. */
+    private boolean stopping;
+
+    ProcessContext(
+            InstanceParts parts,
+            ChildTimers timers,
+            Reminders reminders,
+            Turns turns,
+            BackgroundWork background,
+            Waits waits) {
+        this.parts = parts;
+        this.services = parts.services();
         this.timers = timers;
+        this.reminders = reminders;
+        this.turns = turns;
+        this.background = background;
+        this.waits = waits;
+    }
+
+    /** No commit follows, so what {@code onStop} does to the reminders is saved at once. */
+    void afterLastTurn() {
+        stopping = true;
+    }
+
+    private boolean hasNewDefaults() {
+        return services.calls().defaults().includes(Defaults.V0_4);
     }
 
     @Override
     public String name() {
-        return process.name();
+        return parts.name();
     }
 
     @Override
     public long incarnation() {
-        return process.incarnation();
+        return parts.owner().incarnation();
     }
 
     @Override
     public ChildRef self() {
-        return services.refs().apply(name());
+        ChildRef self = services.refs().apply(name());
+        return hasNewDefaults() ? self.existing() : self;
     }
 
     @Override
@@ -83,7 +113,7 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public void remind(String name, Instant due) {
-        Map<String, Long> present = planned();
+        Map<String, Long> present = reminders.all();
         if (present.size() >= MOST_REMINDERS && !present.containsKey(name)) {
             throw new IllegalStateException("child '" + name() + "' already has " + MOST_REMINDERS
                     + " reminders; cancel some, or spread them over several children");
@@ -93,7 +123,7 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public boolean cancelReminder(String name) {
-        boolean present = planned().containsKey(name);
+        boolean present = reminders.all().containsKey(name);
         if (present) {
             plan(name, null);
         }
@@ -102,16 +132,16 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public Map<String, Instant> reminders() {
-        Map<String, Instant> reminders = new TreeMap<>();
-        planned().forEach((name, due) -> reminders.put(name, Instant.ofEpochMilli(due)));
-        return Collections.unmodifiableMap(reminders);
+        Map<String, Instant> sorted = new TreeMap<>();
+        reminders.all().forEach((name, due) -> sorted.put(name, Instant.ofEpochMilli(due)));
+        return Collections.unmodifiableMap(sorted);
     }
 
     @Override
     public <T> Consumption consume(
             Flow.Publisher<T> source, Consumer<? super T> onNext, Consumer<Throwable> onError, Runnable onComplete) {
         requireOwnThread("consume");
-        return Consuming.begin(process.instance(), source, new Consuming.Handlers<>(onNext, onError, onComplete));
+        return Consuming.begin(background, source, new Consuming.Handlers<>(onNext, onError, onComplete));
     }
 
     @Override
@@ -123,25 +153,23 @@ final class ProcessContext implements ChildContext {
     @Override
     public Checkpoint checkpoint() {
         requireOwnThread("checkpoint");
-        return process.instance().checkpoint();
+        if (!(parts.child().get() instanceof Stateful)) {
+            throw new IllegalStateException("child '" + name() + "' has no state to save; implement Stateful");
+        }
+        return waits.confirmed("the checkpoint", turns.checkpoint());
     }
 
-    private Map<String, Long> planned() {
-        return process.instance().owner().reminders(process);
-    }
-
-    /** Sets a reminder, or cancels it when {@code due} is null, and waits for the confirmation. */
+    /** Sets a reminder, or cancels it when {@code due} is null. */
     private void plan(String reminder, @Nullable Long due) {
         requireOwnThread(due == null ? "cancelReminder" : "remind");
-        ChildInstance instance = process.instance();
-        instance.reminderChanges++;
-        if (!instance.runs.remindAgain(reminder, due)) {
-            instance.confirmed("reminder '" + reminder + "'", instance.owner().remind(process, reminder, due));
+        ChildChange atOnce = reminders.plan(reminder, due, parts.child().isDurable() && hasNewDefaults() && !stopping);
+        if (!atOnce.isEmpty()) {
+            waits.confirmed("reminder '" + reminder + "'", turns.saveAhead(atOnce));
         }
     }
 
     private void requireOwnThread(String method) {
-        if (!process.isOwnThread()) {
+        if (!parts.thread().isCurrent()) {
             throw new IllegalStateException(
                     "call " + method + " only from the child's own methods and timers; child '" + name()
                             + "' was called by thread " + Thread.currentThread().getName());
@@ -150,18 +178,23 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public void terminate() {
-        process.instance().requestTermination();
-        process.order(() -> {});
+        askToEnd("terminate", parts.ending()::terminate);
     }
 
     @Override
     public void stop() {
-        process.requestEnd(null);
+        askToEnd("stop", parts.ending()::stop);
     }
 
     @Override
     public void stopAbnormally(String reason) {
-        process.requestEnd(new SupervisorException("child '" + name() + "' stopped itself: " + reason));
+        Throwable failure = new SupervisorException("child '" + name() + "' stopped itself: " + reason);
+        askToEnd("stopAbnormally", () -> parts.ending().crash(failure));
+    }
+
+    private void askToEnd(String method, Runnable request) {
+        parts.ending().asked(method, parts.thread().isCurrent(), request);
+        parts.thread().order(() -> {}); // the request may come from another thread
     }
 
     private static Duration notNegative(Duration delay) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,31 +31,16 @@ public interface ProcessOwner {
      */
     void abandoned(RunningChild process);
 
-    /** Saves a state in the cluster. The future completes when the cluster has saved it. */
-    CompletableFuture<Checkpoint> checkpoint(RunningChild process, byte[] state);
-
-    /** Like {@link #checkpoint}, but succeeds only when the backups have the state, and the store if there is one. */
-    default CompletableFuture<Checkpoint> commit(RunningChild process, byte[] state) {
-        return checkpoint(process, state);
-    }
+    /**
+     * Saves a change after the earlier ones of the child. Also an empty change is written. The future completes with the
+     * confirmation, and fails after 30 seconds or when the instance was replaced. Can be called on any thread.
+     */
+    CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation);
 
     /**
-     * Saves that the child ends for good, so that no node starts it again. {@link #ended} follows.
-     *
-     * @param receipts what its tombstone keeps; null for those that are saved already
+     * When the reminders of a child are due, by name, in epoch millis, after all changes that were given to {@link #save}.
+     * Can be called on any thread.
      */
-    default CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
-        return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
-    }
-
-    /**
-     * Sets or cancels a reminder. The future completes when the cluster has saved the change.
-     *
-     * @param due in epoch millis; null to cancel the reminder
-     */
-    CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due);
-
-    /** When the reminders of a child are due, by name, in epoch millis. Can be called on any thread. */
     Map<String, Long> reminders(RunningChild process);
 
     /** The state could not be captured. The next instance continues from the last checkpoint. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -170,8 +171,9 @@ public interface RunningChild {
          * @param firedAt in epoch millis
          * @param failure the exception that the child reported; null when there was none
          * @param again when the child wants to be reminded again, in epoch millis; null for never
+         * @return what the child must save; null when the run was put off, and stays planned
          */
-        void ended(long firedAt, @Nullable String failure, @Nullable Long again);
+        ChildChange.@Nullable EndOfRun ended(long firedAt, @Nullable String failure, @Nullable Long again);
 
         /**
          * Called when the run was no longer planned or was interrupted. If it is still planned, it is repeated, perhaps

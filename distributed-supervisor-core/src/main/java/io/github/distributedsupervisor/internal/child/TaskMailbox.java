@@ -42,7 +42,7 @@ record TaskMailbox(String name, Mailbox mailbox, ProcessServices services) imple
         }
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         long expires = services.time().nanos() + NEVER.toNanos();
-        mailbox.offer(new Delivery(envelope, expires, reply -> complete(ended, reply), null, task));
+        mailbox.offer(new Delivery(envelope, expires, reply -> complete(ended, reply), task));
         return ended;
     }
 

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -47,6 +48,21 @@ public final class RunPlanner {
         return spec.withRuns(spec.runs().stream()
                 .filter(run -> !(run.isReminder() && run.name().equals(reminder)))
                 .toList());
+    }
+
+    /** Sets and cancels several reminders at once. */
+    public static StoredSpec remind(StoredSpec spec, Map<String, @Nullable Long> reminders) {
+        if (reminders.isEmpty()) {
+            return spec;
+        }
+        List<PlannedRun> runs = new ArrayList<>(spec.runs());
+        runs.removeIf(run -> run.isReminder() && reminders.containsKey(run.name()));
+        reminders.forEach((name, due) -> {
+            if (due != null) {
+                runs.add(PlannedRun.reminder(name, due, null));
+            }
+        });
+        return spec.withRuns(List.copyOf(runs));
     }
 
     /** When the reminders of a child are due, by name. */

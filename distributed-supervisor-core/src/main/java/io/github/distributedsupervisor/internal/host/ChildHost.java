@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.child.Delivery;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
@@ -18,6 +19,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -44,15 +46,14 @@ public class ChildHost implements Host, ProcessOwner {
     private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
 
     public final ChildEvents events;
-    final DueRuns dueRuns;
-    final RecordSaves records;
 
+    private final DueRuns dueRuns;
+    private final RecordSaves records;
     private final HostParts parts;
     private final Time time;
     private final HostedChildren children;
     private final SharedSpace mailboxSpace;
-    private final RecordWriter writer;
-    private final ConfirmedChanges confirmed;
+    private final ChildWriter.Services writing;
     private final ChildLife life;
     private final ChildStops stops;
     private final StuckChildren stuck = new StuckChildren();
@@ -68,11 +69,20 @@ public class ChildHost implements Host, ProcessOwner {
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());
         this.dueRuns = new DueRuns(
-                this, parts.threads(), time, settings.sweepInterval().toMillis(), parts.node()::announcesRuns);
-        this.writer = new RecordWriter(this, records, parts.threads());
-        this.confirmed = new ConfirmedChanges(
-                this, records, parts.threads(), settings.quorum().isOn(), parts.node()::confirmation);
-        this.life = new ChildLife(parts, children, writer, dueRuns, events, this);
+                records,
+                events,
+                parts.threads(),
+                time,
+                settings.sweepInterval().toMillis(),
+                parts.node()::announcesRuns);
+        Confirmations confirmations = new Confirmations(
+                records,
+                parts.node()::confirmation,
+                parts.threads().timer(),
+                settings.quorum().isOn());
+        this.writing = new ChildWriter.Services(
+                records, confirmations, children.catalog, parts.threads().control(), time, new AfterWrites());
+        this.life = new ChildLife(parts, children, dueRuns, events, this);
         this.stops = new ChildStops(parts, children, life, dueRuns);
     }
 
@@ -81,7 +91,7 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     public RecordRepair newRecordRepair(NodeContext context) {
-        return new RecordRepair(context, children, life, writer);
+        return new RecordRepair(context, children, life);
     }
 
     // ---- any thread
@@ -218,8 +228,11 @@ public class ChildHost implements Host, ProcessOwner {
             return;
         }
         Mailbox mailbox = new Mailbox(parts.settings().mailboxCapacity(), mailboxSpace);
-        HostedChild child =
-                new HostedChild(record, reason, mailbox, parts.processes().apply(record, mailbox));
+        HostedChild child = new HostedChild(
+                new ChildWriter(record, writing),
+                reason,
+                mailbox,
+                parts.processes().apply(record, mailbox));
         if (!children.add(child, this::hasLeft)) {
             replyTo.accept(NodeReply.RETRY); // this record is old, and the child may run on another node
             return;
@@ -293,34 +306,38 @@ public class ChildHost implements Host, ProcessOwner {
     }
 
     @Override
-    public CompletableFuture<Checkpoint> checkpoint(RunningChild process, byte[] state) {
-        return confirmed.change(process, record -> record.checkpointed(state));
+    public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
+        HostedChild child = children.find(process.name());
+        return child == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
+                : child.writer.save(process, change, confirmation);
     }
 
-    @Override
-    public CompletableFuture<Checkpoint> commit(RunningChild process, byte[] state) {
-        return confirmed.commit(process, record -> record.checkpointed(state), records.isStored());
-    }
+    private final class AfterWrites implements ChildWriter.Listener {
 
-    @Override
-    public CompletableFuture<Checkpoint> terminating(RunningChild process, byte @Nullable [] receipts) {
-        UnaryOperator<ChildRecord> end = record -> !record.live()
-                ? record
-                : (receipts == null ? record : record.checkpointed(receipts)).stopping(time.epochMillis());
-        return process.isDurable()
-                ? confirmed.commit(process, end, records.isStored())
-                : confirmed.change(process, end);
-    }
+        @Override
+        public void runsChanged(RunningChild process, boolean runEnded) {
+            HostedChild child = children.of(process);
+            if (child != null) {
+                dueRuns.changed(child, runEnded);
+            }
+        }
 
-    @Override
-    public CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due) {
-        return confirmed.change(process, record -> record.withSpec(RunPlanner.remind(record.spec(), reminder, due)));
+        @Override
+        public void replaced(RunningChild process) {
+            HostedChild child = children.of(process);
+            if (child != null) {
+                life.stopReplaced(child);
+            }
+        }
     }
 
     @Override
     public Map<String, Long> reminders(RunningChild process) {
         HostedChild child = children.find(process.name());
-        return child == null ? Map.of() : RunPlanner.reminders(child.record().spec());
+        return child == null
+                ? Map.of()
+                : RunPlanner.reminders(child.writer.planned().spec());
     }
 
     @Override
@@ -336,11 +353,6 @@ public class ChildHost implements Host, ProcessOwner {
     @Override
     public void stateUnreadable(RunningChild process, String why) {
         life.onControl(process, child -> events.stateUnreadable(child, why));
-    }
-
-    /** Changes the record of a child after its earlier changes are written, then runs an action. */
-    void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then) {
-        writer.change(child, update, then, () -> {});
     }
 
     /** Changes the record of a child that handles messages here. Tells whether it was changed. Any thread. */
@@ -368,7 +380,7 @@ public class ChildHost implements Host, ProcessOwner {
 
     @Override
     public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
-        writer.change(child, update, then, otherwise);
+        child.writer.change(update, then, otherwise);
     }
 
     /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */

@@ -67,7 +67,6 @@ final class ChildLife {
 
     private final HostParts parts;
     private final HostedChildren children;
-    private final RecordWriter writer;
     private final DueRuns dueRuns;
     private final ChildEvents events;
     private final ProcessOwner owner;
@@ -76,16 +75,9 @@ final class ChildLife {
     private final Time time;
 
     /** @param owner hears the events of the processes, and passes them to this class */
-    ChildLife(
-            HostParts parts,
-            HostedChildren children,
-            RecordWriter writer,
-            DueRuns dueRuns,
-            ChildEvents events,
-            ProcessOwner owner) {
+    ChildLife(HostParts parts, HostedChildren children, DueRuns dueRuns, ChildEvents events, ProcessOwner owner) {
         this.parts = parts;
         this.children = children;
-        this.writer = writer;
         this.dueRuns = dueRuns;
         this.events = events;
         this.owner = owner;
@@ -93,7 +85,7 @@ final class ChildLife {
         this.time = parts.time();
         this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
         this.departures = new Departures(time, parts.settings().drainTimeout());
-        this.fencing = new Fencing(parts.records(), children.catalog, parts.threads());
+        this.fencing = new Fencing(parts.records(), parts.threads());
         this.abandoned = new AbandonedChildren(events);
         this.lostStates = new LostStates(events);
         this.handOffs = new HandOffQueue(parts.threads(), name -> {
@@ -414,13 +406,13 @@ final class ChildLife {
         switch (departure.kind()) {
             case SLEEP -> write(child, change, () -> forget(child, null));
             case HAND_OFF -> {
-                child.last = change.apply(child.endOfRun.apply(child.record()));
+                child.last = change.apply(child.writer.planned());
                 // without a reply, the coordinator would never move it again
                 Runnable notWritten = () -> replyTo.accept(NodeReply.RETRY);
                 write(child, change, () -> handOver(child, departure.target(), replyTo), notWritten);
             }
             case SHUTDOWN -> {
-                child.last = change.apply(child.endOfRun.apply(child.record()));
+                child.last = change.apply(child.writer.planned());
                 saveLast(child);
                 write(child, change, () -> forget(child, null));
             }
@@ -491,6 +483,6 @@ final class ChildLife {
 
     /** @param otherwise runs instead when the change was not written */
     void write(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
-        writer.change(child, update, then, otherwise);
+        child.writer.change(update, then, otherwise);
     }
 }

@@ -7,14 +7,18 @@ import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.HostedChild.Alarm;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -23,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the runs of schedules and reminders on this node when they are due, and writes the end of each run into the
- * record. One timer serves all children. Control thread only.
+ * Starts the runs of schedules and reminders on this node when they are due. The child saves the end of each run.
+ * One timer serves all children. Control thread only.
  */
 public final class DueRuns {
 
@@ -38,7 +42,8 @@ public final class DueRuns {
     /** The delay before the next attempt to calculate the time of a run. */
     private static final long CALCULATE_AGAIN_MILLIS = 60_000;
 
-    private final ChildHost host;
+    private final RecordSaves records;
+    private final ChildEvents events;
     private final ControlThread threads;
     private final Time time;
     private final long awakeMillis;
@@ -49,16 +54,23 @@ public final class DueRuns {
     /** When the timer rings, by the monotonic clock. */
     private long timerAt;
 
-    DueRuns(ChildHost host, ControlThread threads, Time time, long sweepMillis, Predicate<ChildRecord> announcing) {
+    DueRuns(
+            RecordSaves records,
+            ChildEvents events,
+            ControlThread threads,
+            Time time,
+            long sweepMillis,
+            Predicate<ChildRecord> announcing) {
         this.announcing = announcing;
-        this.host = host;
+        this.records = records;
+        this.events = events;
         this.threads = threads;
         this.time = time;
         this.awakeMillis = SWEEPS_AWAKE * sweepMillis;
     }
 
     private boolean announces(HostedChild child) {
-        return announcing.test(child.record()) && BetweenRuns.is(host.records.betweenRuns(child.record()));
+        return announcing.test(child.record()) && BetweenRuns.is(records.betweenRuns(child.record()));
     }
 
     /** Sets the alarm for the next run. Called when a child begins to handle messages and when its runs change. */
@@ -70,14 +82,31 @@ public final class DueRuns {
         forget(child);
         boolean ready = child.is(HostedChild.Stage.RUNNING) && child.inRun != child.process();
         if (ready && announces(child) && !BetweenRuns.is(child.record())) {
-            host.change(child, BetweenRuns::begin, () -> {});
+            child.writer.change(BetweenRuns::begin, () -> {}, () -> {});
         }
-        PlannedRun first = ready ? RunPlanner.first(child.record().spec()) : null;
+        PlannedRun first = ready ? firstOf(child) : null;
         if (first != null) {
             child.alarm = new Alarm(Math.max(first.next(), earliest), child);
             alarms.add(child.alarm);
             setTimer();
         }
+    }
+
+    /** The first run that is written, and that the child has not cancelled or replaced since. */
+    private static @Nullable PlannedRun firstOf(HostedChild child) {
+        StoredSpec written = child.record().spec();
+        List<PlannedRun> planned = child.writer.planned().spec().runs();
+        if (planned.equals(written.runs())) {
+            return RunPlanner.first(written);
+        }
+        return RunPlanner.first(written.withRuns(
+                written.runs().stream().filter(Set.copyOf(planned)::contains).toList()));
+    }
+
+    /** Called when a change of the child's reminders, or the end of its run, is written. */
+    void changed(HostedChild child, boolean runEnded) {
+        child.inRun = runEnded ? null : child.inRun;
+        setAlarm(child);
     }
 
     /** Removes the alarm of a child. */
@@ -129,14 +158,14 @@ public final class DueRuns {
     }
 
     private void runDue(HostedChild child, long now) {
-        PlannedRun run = RunPlanner.first(child.record().spec());
+        PlannedRun run = firstOf(child);
         if (run == null || run.next() > now || !child.is(HostedChild.Stage.RUNNING)) {
             setAlarm(child);
         } else if (child.inRun == null && RunPlanner.isSkipped(run, now)) { // else a crash interrupted the run
             child.inRun = child.process();
             PlannedRun next = RunPlanner.skip(run, now);
             logMissed(child, run, next);
-            record(child, spec -> spec.runs().contains(run) ? spec.withRun(next) : spec);
+            skip(child, run, next);
         } else {
             PastRun over = new PastRun(run.next(), now, now, null);
             RunPlanner.ended(
@@ -151,16 +180,17 @@ public final class DueRuns {
         HostedChild child = given.child();
         if (!announces(child)) {
             given.process().run(given);
-        } else if (host.records.whyNothingStarts() != null) {
+        } else if (records.whyNothingStarts() != null) {
             given.notDone();
         } else {
-            host.change(child, BetweenRuns::end, () -> {
-                if (child.stored) {
+            Runnable announced = () -> {
+                if (child.writer.isStored()) {
                     given.process().run(given);
                 } else {
                     given.notDone();
                 }
-            });
+            };
+            child.writer.change(BetweenRuns::end, announced, () -> {});
         }
     }
 
@@ -191,21 +221,19 @@ public final class DueRuns {
 
         @Override
         public boolean isPlanned() {
-            StoredSpec spec = child.record().spec();
+            StoredSpec spec = child.writer.planned().spec();
             return !spec.paused() && spec.runs().contains(run);
         }
 
         @Override
-        public void ended(long firedAt, @Nullable String failure, @Nullable Long again) {
+        public ChildChange.@Nullable EndOfRun ended(long firedAt, @Nullable String failure, @Nullable Long again) {
             if (again != null && again == Due.PUT_OFF.toEpochMilli()) {
                 repeatAfter(PUT_OFF_MILLIS);
-                return;
+                return null;
             }
-            runs.onControl(this, () -> {
-                PastRun past = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
-                runs.host.events.ran(child, run.name(), past);
-                runs.record(child, spec -> RunPlanner.ended(spec, run, past, again));
-            });
+            PastRun past = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
+            runs.onControl(this, () -> runs.events.ran(child, run.name(), past));
+            return new ChildChange.EndOfRun(run, past, again, runs.announces(child));
         }
 
         @Override
@@ -230,17 +258,10 @@ public final class DueRuns {
         });
     }
 
-    private void record(HostedChild child, UnaryOperator<StoredSpec> change) {
-        child.endOfRun = record -> {
-            StoredSpec changed = change.apply(record.spec());
-            return changed.equals(record.spec()) ? record : record.withSpec(changed);
-        };
-        UnaryOperator<ChildRecord> end = child.endOfRun;
-        host.change(child, announces(child) ? record -> BetweenRuns.begin(end.apply(record)) : end, () -> {
-            child.inRun = null;
-            child.endOfRun = UnaryOperator.identity();
-            setAlarm(child);
-        });
+    private void skip(HostedChild child, PlannedRun missed, PlannedRun next) {
+        UnaryOperator<ChildRecord> skipped = record -> record.withSpec(
+                record.spec().runs().contains(missed) ? record.spec().withRun(next) : record.spec());
+        child.writer.change(skipped, () -> changed(child, true), () -> {});
     }
 
     private static void logMissed(HostedChild child, PlannedRun run, PlannedRun next) {

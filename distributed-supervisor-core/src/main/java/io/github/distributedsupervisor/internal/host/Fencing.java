@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
-import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class Fencing {
 
     private final RecordSaves records;
-    private final ChildCatalog catalog;
     private final ControlThread threads;
     private boolean on;
     /** Stays when the fencing ends, because a child may stop later. */
@@ -32,9 +30,8 @@ public final class Fencing {
         void forget(String name);
     }
 
-    Fencing(RecordSaves records, ChildCatalog catalog, ControlThread threads) {
+    Fencing(RecordSaves records, ControlThread threads) {
         this.records = records;
-        this.catalog = catalog;
         this.threads = threads;
     }
 
@@ -62,22 +59,22 @@ public final class Fencing {
 
     /** Gives the other nodes the last change of a fenced child, if the records accept that from a dropped host. */
     void release(HostedChild child, UnaryOperator<ChildRecord> change) {
-        if (child.record().spec().restart() != Restart.TEMPORARY && child.supersede()) {
-            child.inTurn(() -> {
-                ChildRecord released = Registry.resultOf(child.record(), change.apply(child.record()));
-                CompletableFuture<Boolean> saved = records.releaseAfterFencing(released);
-                if (saved != null) {
-                    child.recorded(released, catalog);
-                    var unused = saved.thenAcceptAsync(
-                            stored -> {
-                                if (stored) {
-                                    Objects.requireNonNull(keeper).forget(child.name);
-                                }
-                            },
-                            threads.control());
-                }
-                child.turnIsOver();
-            });
+        if (child.record().spec().restart() != Restart.TEMPORARY) {
+            child.writer.afterFencing(change, this::release);
         }
+    }
+
+    private boolean release(ChildRecord released) {
+        CompletableFuture<Boolean> saved = records.releaseAfterFencing(released);
+        if (saved != null) {
+            var unused = saved.thenAcceptAsync(
+                    stored -> {
+                        if (stored) {
+                            Objects.requireNonNull(keeper).forget(released.name());
+                        }
+                    },
+                    threads.control());
+        }
+        return saved != null;
     }
 }

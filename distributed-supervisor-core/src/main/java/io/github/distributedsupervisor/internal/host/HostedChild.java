@@ -7,13 +7,9 @@ import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +41,7 @@ public final class HostedChild {
 
     public final String name;
     public final Mailbox mailbox;
-    private volatile ChildRecord record;
+    final ChildWriter writer;
     private volatile Stage stage = Stage.STARTING;
     private volatile RunningChild process;
     volatile long touchedMillis;
@@ -57,19 +53,12 @@ public final class HostedChild {
     @Nullable
     ChildRecord last;
 
-    /** Whether the store has its current record. */
-    boolean stored;
-    /** Whether the members that keep backups certainly have its current record. */
-    boolean backedUp;
-
     /** The alarm for its next run. */
     @Nullable
     Alarm alarm;
     /** The process that was given a run whose end is not in the record yet. */
     @Nullable
     RunningChild inRun;
-    /** Writes the end of a run into the record. Also applied to {@link #last}, in case the grid has not written it. */
-    UnaryOperator<ChildRecord> endOfRun = UnaryOperator.identity();
 
     /** The last process whose end was told to the listeners. */
     private @Nullable RunningChild toldEnd;
@@ -77,7 +66,6 @@ public final class HostedChild {
     /** What follows from its own end, if it ended while it was being stopped. Run when that stop is given up. */
     private @Nullable Runnable missedEnd;
 
-    private boolean superseded;
     private boolean toldLostState;
     /** Whether it ignored its interruption when it was stopped. */
     private volatile boolean abandoned;
@@ -86,19 +74,21 @@ public final class HostedChild {
     private List<Consumer<NodeReply>> startWaiters = List.of();
     private List<Runnable> deferred = List.of();
 
-    /** The change of the record that is being written, and those that wait for it; null when there is none. */
-    private @Nullable Deque<Runnable> changes;
-
-    HostedChild(ChildRecord record, StartReason startReason, Mailbox mailbox, RunningChild process) {
-        this.name = record.name();
-        this.record = record;
+    HostedChild(ChildWriter writer, StartReason startReason, Mailbox mailbox, RunningChild process) {
+        this.name = writer.record().name();
+        this.writer = writer;
         this.startReason = startReason;
         this.mailbox = mailbox;
-        this.process = process;
+        runAs(process);
     }
 
     public ChildRecord record() {
-        return record;
+        return writer.record();
+    }
+
+    private void runAs(RunningChild next) {
+        process = next;
+        writer.serve(next);
     }
 
     RunningChild process() {
@@ -142,13 +132,13 @@ public final class HostedChild {
     /** Its end is in the record. */
     void backsOff(RunningChild next) {
         move(Stage.BACKING_OFF, is(Stage.ENDING));
-        process = next;
+        runAs(next);
     }
 
     /** Its spec has changed before its first process began. */
     void startsAs(RunningChild other) {
         move(Stage.STARTING, is(Stage.STARTING));
-        process = other;
+        runAs(other);
     }
 
     /** Its back-off is over. */
@@ -181,19 +171,13 @@ public final class HostedChild {
     /** It is no longer on this node. */
     void hasLeft() {
         stage = Stage.GONE;
+        writer.serve(null);
     }
 
     /** It has ignored its interruption. Returns true only the first time. */
     boolean abandon() {
         boolean first = !abandoned;
         abandoned = true;
-        return first;
-    }
-
-    /** Another node has changed its record. Returns true only the first time. */
-    boolean supersede() {
-        boolean first = !superseded;
-        superseded = true;
         return first;
     }
 
@@ -218,14 +202,6 @@ public final class HostedChild {
         return first;
     }
 
-    /** Sets the record after it was written. */
-    void recorded(ChildRecord written, ChildCatalog catalog) {
-        record = written;
-        if (!gone()) { // otherwise this node would count it for ever
-            catalog.hosts(written);
-        }
-    }
-
     /** The reason why the current process was started. Call it once for each process: the next reason is a restart. */
     StartReason takeStartReason() {
         StartReason taken = startReason;
@@ -246,7 +222,7 @@ public final class HostedChild {
     }
 
     LocalChild snapshot() {
-        ChildRecord seen = record;
+        ChildRecord seen = record();
         return new LocalChild(name, seen.incarnation(), seen.revision(), settled());
     }
 
@@ -264,26 +240,6 @@ public final class HostedChild {
         List<Runnable> actions = deferred;
         deferred = List.of();
         actions.forEach(Runnable::run);
-    }
-
-    /** Runs a change of the record when the earlier ones are written. It must call {@link #turnIsOver} at its end. */
-    void inTurn(Runnable change) {
-        Deque<Runnable> turns = changes == null ? new ArrayDeque<>(1) : changes;
-        changes = turns;
-        turns.add(change);
-        if (turns.size() == 1) {
-            change.run();
-        }
-    }
-
-    void turnIsOver() {
-        Deque<Runnable> turns = Objects.requireNonNull(changes);
-        turns.remove();
-        if (turns.isEmpty()) {
-            changes = null;
-        } else {
-            turns.element().run();
-        }
     }
 
     void addStartWaiter(Consumer<NodeReply> replyTo) {

@@ -14,13 +14,11 @@ public final class RecordRepair {
     private final NodeContext context;
     private final HostedChildren children;
     private final ChildLife life;
-    private final RecordWriter writer;
 
-    RecordRepair(NodeContext context, HostedChildren children, ChildLife life, RecordWriter writer) {
+    RecordRepair(NodeContext context, HostedChildren children, ChildLife life) {
         this.context = context;
         this.children = children;
         this.life = life;
-        this.writer = writer;
     }
 
     /**
@@ -70,7 +68,7 @@ public final class RecordRepair {
                 return;
             }
         }
-        writer.rewrite(child, record, context.time());
+        child.writer.rewrite(record, context.time().epochMillis());
     }
 
     /**
@@ -79,7 +77,7 @@ public final class RecordRepair {
      */
     public void continueAs(ChildRecord record) {
         verify(record.name(), child -> {
-            if (child.record().incarnation() < record.incarnation() && !writer.adopt(child, record)) {
+            if (child.record().incarnation() < record.incarnation() && !child.writer.adopt(record)) {
                 life.stopReplaced(child);
             }
         });

@@ -208,6 +208,9 @@ final class Channel {
             searching = false;
             if (found != null && (!found.exists() || found.refusal() != null)) {
                 int newer = found.exists() ? 0 : arrived;
+                if (!found.exists() && found.remains() == null) {
+                    waiting.stream().limit(Math.max(0, waiting.size() - newer)).forEach(Pending::foundNoReceipts);
+                }
                 for (int i = waiting.size() - newer; i > 0 && (creating || !waiting.element().creates); i--) {
                     unreachable.add(waiting.remove());
                 }
@@ -272,6 +275,7 @@ final class Channel {
                 pauseLonger();
                 if (pending.repeatable != null) {
                     pending.repeatable.loss = lost.cause();
+                    pending.looksForReceiptFirst();
                     toBeRepeated = known;
                 }
             } else {

@@ -42,6 +42,8 @@ final class Pending {
     /** Whether it may start a child of an on-demand type. Set before it is sent. */
     boolean creates = true;
 
+    private boolean createsWithoutReceipts;
+
     /** Null unless it is a call that takes effect once. Set before it is sent. */
     @Nullable
     RepeatableCall repeatable;
@@ -106,5 +108,16 @@ final class Pending {
                 expired.add(pending);
             }
         }
+    }
+
+    /** Its answer is lost. The call may have ended its child, so its repetition must not create another one. */
+    void looksForReceiptFirst() {
+        createsWithoutReceipts |= creates;
+        creates = false;
+    }
+
+    /** No child and no tombstone has a receipt, so the call has had no effect, and goes on like a new one. */
+    void foundNoReceipts() {
+        creates |= createsWithoutReceipts;
     }
 }

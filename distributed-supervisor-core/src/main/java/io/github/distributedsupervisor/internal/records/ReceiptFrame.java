@@ -31,6 +31,20 @@ public final class ReceiptFrame {
                 .putLong(until);
     }
 
+    /**
+     * Puts a state behind its receipts.
+     *
+     * @param receipts a frame without a state; null when there are none
+     */
+    public static byte @Nullable [] joined(byte @Nullable [] receipts, byte @Nullable [] state) {
+        if (receipts == null || state == null) {
+            return receipts == null ? state : receipts;
+        }
+        byte[] both = Arrays.copyOf(receipts, receipts.length + state.length);
+        System.arraycopy(state, 0, both, receipts.length, state.length);
+        return both;
+    }
+
     public static boolean isIn(byte @Nullable [] saved) {
         return saved != null && saved.length >= HEAD && ByteBuffer.wrap(saved).getInt() == MARK;
     }

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.child.BackgroundWork;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
-import io.github.distributedsupervisor.internal.state.StateWrites;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.util.Objects;
 import java.util.concurrent.Flow;
@@ -129,10 +128,10 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
     }
 
     @Override
-    public synchronized StateWrites.Waiter saving() {
+    public synchronized Consumer<@Nullable Throwable> saving() {
         saving = Saving.NOT_ASKED;
         long position = buffer.position();
-        return (where, failure) -> change(() -> {
+        return failure -> change(() -> {
             if (failure == null) {
                 buffer.release(position);
             } else {

@@ -58,6 +58,11 @@ public final class SharedSpace {
             used.addAndGet(size);
         }
 
+        /** Whether this queue uses more than is free. */
+        public boolean isExceeded() {
+            return own.get() + used.get() > limit;
+        }
+
         public void release(long size) {
             add(-size);
         }

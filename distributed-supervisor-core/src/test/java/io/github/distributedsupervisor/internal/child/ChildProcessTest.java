@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.CapturedState;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.nio.ByteBuffer;
@@ -165,8 +166,8 @@ class ChildProcessTest {
         }
 
         @Override
-        public CompletableFuture<Checkpoint> checkpoint(RunningChild process, byte[] state) {
-            checkpoints.add(state);
+        public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
+            checkpoints.add(change.savedState());
             return checkpointResult;
         }
 
@@ -436,8 +437,9 @@ class ChildProcessTest {
         }
 
         @Override
-        public void ended(long firedAt, String failure, Long again) {
+        public ChildChange.EndOfRun ended(long firedAt, String failure, Long again) {
             ended.complete(firedAt);
+            return null;
         }
 
         @Override

@@ -17,7 +17,7 @@ class ChildTimersTest {
         @Override
         public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
             command.run();
-            timers.runNext();
+            timers.takeNext();
             return super.schedule(() -> {}, delay, unit);
         }
     };

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -37,12 +38,7 @@ public class QuietOwner implements ProcessOwner {
     public void abandoned(RunningChild process) {}
 
     @Override
-    public CompletableFuture<Checkpoint> checkpoint(RunningChild process, byte[] state) {
-        return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
-    }
-
-    @Override
-    public CompletableFuture<Checkpoint> remind(RunningChild process, String reminder, @Nullable Long due) {
+    public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
         return CompletableFuture.completedFuture(Checkpoint.IN_CLUSTER);
     }
 

@@ -38,7 +38,10 @@ class HostedChildTest {
                 QuietOwner.services(threads, threads, error -> {}, () -> true),
                 QuietOwner.maker(new Child() {}));
         return new HostedChild(
-                ChildRecord.create(spec, null, "node", UUID.randomUUID(), 0), StartReason.FIRST, mailbox, process);
+                new ChildWriter(ChildRecord.create(spec, null, "node", UUID.randomUUID(), 0), null),
+                StartReason.FIRST,
+                mailbox,
+                process);
     }
 
     @Test

@@ -58,7 +58,7 @@ class StuckChildrenTest {
         ProcessServices services = QuietOwner.services(threads, threads, error -> {}, () -> true);
         ChildProcess process = new ChildProcess("child", 1, mailbox, services, QuietOwner.maker(new Waiting()));
         process.start(null, Shutdown.infinity(), new Owner());
-        return new HostedChild(record, StartReason.FIRST, mailbox, process);
+        return new HostedChild(new ChildWriter(record, null), StartReason.FIRST, mailbox, process);
     }
 
     private final class Waiting implements Child {

@@ -3,12 +3,15 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +200,10 @@ final class SimulatedProcess implements RunningChild {
     }
 
     private void saveCheckpoint(long state) {
-        checkpoint = isDurable() ? owner.commit(this, bytesOf(state)) : owner.checkpoint(this, bytesOf(state));
+        checkpoint = owner.save(
+                this,
+                ChildChange.ofState(bytesOf(state), null),
+                isDurable() ? Confirmation.DURABLE : Confirmation.CLUSTER);
         checkpoint.thenAcceptAsync(where -> simulation.referee.confirmed(this, state, where), Runnable::run);
     }
 
@@ -356,7 +362,10 @@ final class SimulatedProcess implements RunningChild {
             repeats = true;
             node.after(duration, () -> endByItself(StopReason.CRASHED));
         } else {
-            node.after(duration, () -> run.ended(firedAt, null, null));
+            node.after(
+                    duration,
+                    () -> owner.save(
+                            this, ChildChange.ofRuns(Map.of(), run.ended(firedAt, null, null)), Confirmation.NONE));
         }
     }
 

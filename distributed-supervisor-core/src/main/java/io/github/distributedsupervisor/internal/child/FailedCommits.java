@@ -1,9 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.RetryLaterException;
-import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -16,11 +17,14 @@ import org.slf4j.LoggerFactory;
  * Lets the state of a child follow the transactions of its methods. A commit fails after the method has changed the state,
  * so its exception cannot be an answer after which the instance goes on. Used on the child's thread only, except where noted.
  */
-final class Commits {
+final class FailedCommits {
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
 
-    private final ChildInstance instance;
+    private final ChildObject child;
+    private final Ending ending;
+    private final ChildThread thread;
+    private final InstanceState state;
     private final ProcessServices services;
 
     /** The last exception that the factory has reported, until the message or run has dealt with it. */
@@ -32,21 +36,24 @@ final class Commits {
     private @Nullable Throwable warned;
 
     /** The state for the next instance; null when the saved one is right, or there is no better one. */
-    private byte @Nullable [] before;
+    private @Nullable ChildChange before;
 
     private volatile Crash crash = Crash.PLAIN;
 
-    Commits(ChildInstance instance, ProcessServices services) {
-        this.instance = instance;
-        this.services = services;
+    FailedCommits(InstanceParts parts, InstanceState state) {
+        this.child = parts.child();
+        this.ending = parts.ending();
+        this.thread = parts.thread();
+        this.services = parts.services();
+        this.state = state;
     }
 
     /** Can be called on any thread, but does nothing on another one, where a listener of a broker may call the child. */
     ChildTransaction begin(Child target) {
-        if (!instance.process().isOwnThread()) {
+        if (!thread.isCurrent()) {
             return ChildTransaction.NONE;
         }
-        byte[] copy = followsCommits() && !instance.isDurable() ? copyOfState(target) : null;
+        ChildChange copy = followsCommits() && !child.isDurable() ? copyOfState(target) : null;
         return new ChildTransaction() {
             @Override
             public void commitFailed(Throwable failure) {
@@ -69,12 +76,12 @@ final class Commits {
     }
 
     private boolean followsCommits() {
-        return services.calls().followsCommits();
+        return services.calls().defaults().includes(Defaults.V0_4);
     }
 
-    private byte @Nullable [] copyOfState(Child target) {
+    private @Nullable ChildChange copyOfState(Child target) {
         try {
-            return target instanceof Stateful<?> stateful ? instance.state().stateOf(stateful) : null;
+            return target instanceof Stateful ? state.collect() : null;
         } catch (RuntimeException e) {
             LOG.debug("could not copy the state of child '{}' before a transaction", name(), LogText.of(e));
             return null;
@@ -105,11 +112,11 @@ final class Commits {
 
     /** Only a durable child is known to have a state from before the method. Another would lose more than the message. */
     private void failedInBean(Throwable failure) {
-        if (followsCommits() && instance.isDurable()) {
+        if (followsCommits() && child.isDurable()) {
             takeBack(failure);
-        } else if (followsCommits() && instance.termination() != null) {
-            instance.requestEnd(failure);
-        } else if (!instance.crashed()) {
+        } else if (followsCommits() && ending.terminates()) {
+            ending.crash(failure);
+        } else if (!ending.crashed()) {
             warn(
                     failure,
                     "Change the child only after that commit, or put @Transactional on the method of the child"
@@ -121,12 +128,12 @@ final class Commits {
     /** Takes back what a call of a durable child has changed, because its caller is going to repeat it. */
     void putOff(String why) {
         crash = Crash.PUT_OFF;
-        instance.requestEnd(new RetryLaterException(why));
+        ending.crash(new RetryLaterException(why));
     }
 
     private void takeBack(Throwable failure) {
         crash = Crash.FAILED_COMMIT;
-        instance.requestEnd(failure);
+        ending.crash(failure);
     }
 
     private void warn(Throwable failure, String advice) {
@@ -140,23 +147,17 @@ final class Commits {
     }
 
     private boolean isFailedCommit(Throwable failure) {
-        ChildFactory factory = instance.factory();
+        ChildFactory factory = child.maker.factory();
         return factory != null && factory.isFailedCommit(failure);
     }
 
-    /** Called when an exception ends the instance. Saves the state from before a failed commit for the next one. */
-    void crashed(Throwable failure) {
+    /** Called when an exception ends the instance. Returns the state from before a failed commit, for the next one. */
+    @Nullable
+    ChildChange crashed(Throwable failure) {
         if (crash == Crash.PLAIN && (failure.equals(warned) || isFailedCommit(failure))) {
             crash = Crash.FAILED_COMMIT;
         }
-        byte[] state = before;
-        if (state != null && services.permit().getAsBoolean()) {
-            try {
-                instance.confirmed("the state", instance.owner().checkpoint(instance.process(), state));
-            } catch (SupervisorException e) {
-                LOG.warn("child '{}' may continue from its last checkpoint after a failed commit", name(), e);
-            }
-        }
+        return before;
     }
 
     /** Can be called on any thread. */
@@ -165,6 +166,6 @@ final class Commits {
     }
 
     private String name() {
-        return instance.process().name();
+        return child.name;
     }
 }

@@ -1,0 +1,146 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The user's {@link Child} object, and what its class says about it. Used on the child's thread only, except where noted. */
+final class ChildObject {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+
+    final String name;
+    final InstanceMaker maker;
+    private final Ending ending;
+    private @Nullable Child child;
+
+    /** The child, from its start until its factory is told that it stops. Guarded by this object. */
+    private @Nullable Child active;
+
+    private volatile boolean durable;
+    private volatile MessageTraits traits = MessageTraits.NONE;
+
+    ChildObject(String name, InstanceMaker maker, Ending ending) {
+        this.name = name;
+        this.maker = maker;
+        this.ending = ending;
+    }
+
+    /** Creates the object, in the place of an earlier one. */
+    void make() throws Exception {
+        dispose();
+        Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
+        child = made;
+        traits = MessageTraits.of(classOf(made));
+        if (isDurable(classOf(made))) {
+            if (!(made instanceof Stateful)) {
+                throw new IllegalStateException(
+                        "child '" + name + "' is @Durable, but has no state; implement Stateful");
+            }
+            durable = true;
+        }
+    }
+
+    private static boolean isDurable(@Nullable Class<?> type) {
+        return type != null
+                && (type.isAnnotationPresent(Durable.class)
+                        || isDurable(type.getSuperclass())
+                        || Stream.of(type.getInterfaces()).anyMatch(ChildObject::isDurable));
+    }
+
+    /** Lets the factory begin what calls the child from other threads. */
+    void activate() {
+        ChildFactory factory = maker.factory();
+        if (factory != null) {
+            factory.started(get());
+            synchronized (this) {
+                active = child;
+            }
+        }
+    }
+
+    /** Lets the factory end that again. Can be called on any thread, and repeatedly. */
+    void quiesce() {
+        Child stopping;
+        synchronized (this) {
+            stopping = active;
+            active = null;
+        }
+        if (stopping != null) {
+            try {
+                Objects.requireNonNull(maker.factory()).stopping(stopping);
+            } catch (Throwable e) {
+                ending.reportIfFatal(e);
+                LOG.warn("the factory of child '{}' failed to prepare its stop", name, LogText.of(e));
+            }
+        }
+    }
+
+    void callOnStop(StopReason reason) {
+        if (child == null) {
+            return;
+        }
+        CurrentChild current = CurrentChild.enter(name, List.of());
+        try {
+            child.onStop(reason);
+        } catch (Throwable e) {
+            ending.reportIfFatal(e);
+            LOG.warn("onStop of child '{}' failed", name, LogText.of(e));
+        } finally {
+            current.leave();
+        }
+    }
+
+    void dispose() {
+        Child disposed = child;
+        child = null;
+        if (disposed != null) {
+            try {
+                maker.dispose(disposed);
+            } catch (Throwable e) {
+                ending.reportIfFatal(e);
+                LOG.warn("disposing of child '{}' failed", name, LogText.of(e));
+            }
+        }
+    }
+
+    Child get() {
+        return Objects.requireNonNull(child);
+    }
+
+    boolean isDisposed() {
+        return child == null;
+    }
+
+    /** The class that has the annotations of a child, which may be behind a proxy. */
+    Class<?> classOf(Child target) {
+        ChildFactory factory = maker.factory();
+        return factory == null ? target.getClass() : factory.classOf(target);
+    }
+
+    /** Whether an interceptor has thrown this instead of the child's own code. */
+    boolean isRefusal(Child target, Throwable failure) {
+        ChildFactory factory = maker.factory();
+        return failure instanceof RuntimeException && factory != null && factory.isRefusal(target, failure);
+    }
+
+    /** Can be called on any thread. */
+    boolean isDurable() {
+        return durable;
+    }
+
+    /** Can be called on any thread. */
+    MessageTraits traits() {
+        return traits;
+    }
+}

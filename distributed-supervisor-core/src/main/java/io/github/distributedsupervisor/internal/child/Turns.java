@@ -1,0 +1,302 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the turns of one instance. A turn is one message, timer, run, merge or background step, and {@link #take} shows
+ * it from top to bottom: admit it, run it, collect its change, commit that, and release its answer. Nothing here blocks.
+ * Used on the child's thread only, except where noted.
+ */
+final class Turns {
+
+    /** The time that a reentrant child which wants to end gets for its other open answers, such as those to long polls. */
+    private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
+
+    private final ChildObject child;
+    private final Ending ending;
+    private final InstanceState state;
+    private final Reminders reminders;
+    private final ChildThread thread;
+    private final Mailbox mailbox;
+    private final ProcessServices services;
+    private final HeldAnswers held;
+    private volatile CommitPolicy policy;
+
+    /** The turns that wait for a stage. Created on first use, because most children answer at once. */
+    private Set<Work> open = Set.of();
+
+    private volatile boolean anyOpen;
+
+    /** The open turn that has asked for the end of the instance, if one has. */
+    private @Nullable Work asker;
+
+    private boolean openTurnsAreLimited;
+
+    /** The commit of the termination, for which the last answers wait; null until one does. */
+    private @Nullable CompletableFuture<Checkpoint> termination;
+
+    /** The last commit that has changed reminders, or ended a run. */
+    private CompletableFuture<Checkpoint> lastWithRuns = CommitPolicy.NOTHING_TO_SAVE;
+
+    Turns(InstanceParts parts, InstanceState state, Reminders reminders) {
+        this.child = parts.child();
+        this.ending = parts.ending();
+        this.thread = parts.thread();
+        this.mailbox = parts.mailbox();
+        this.services = parts.services();
+        this.state = state;
+        this.reminders = reminders;
+        this.held = new HeldAnswers(mailbox, services.timer(), services.time(), thread::wake);
+        this.policy = new CommitPolicy.Plain(parts.owner());
+    }
+
+    /** Called before the first turn, when the class of the child is known. */
+    void commitBy(CommitPolicy newPolicy) {
+        policy = newPolicy;
+    }
+
+    // ---- one turn
+
+    void take(Work work) {
+        CurrentChild current = enter(work);
+        try {
+            switch (work.admit()) {
+                case RUN -> run(work);
+                case ANSWERED -> finish(work);
+                case SKIPPED -> {}
+            }
+        } finally {
+            current.leave();
+            work.left();
+        }
+    }
+
+    private CurrentChild enter(Work work) {
+        Delivery delivery = work.delivery();
+        return CurrentChild.enter(
+                child.name, delivery == null ? List.of() : delivery.envelope().callers());
+    }
+
+    private void run(Work work) {
+        Object result = null;
+        Throwable failure = null;
+        try {
+            result = work.run();
+            if (result instanceof CompletionStage<?> stage) {
+                keepOpen(work, stage.toCompletableFuture());
+                return;
+            }
+        } catch (Throwable e) {
+            failure = e;
+        }
+        conclude(work, result, failure);
+    }
+
+    private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure) {
+        if (failure == null) {
+            try {
+                work.returned(result);
+            } catch (Throwable e) { // a codec of the application can throw anything
+                conclude(work, null, e);
+                return;
+            }
+        } else {
+            boolean isCrash = work.isCrash(failure);
+            if (isCrash) {
+                ending.crash(failure);
+            }
+            work.threw(failure, isCrash);
+        }
+        finish(work);
+    }
+
+    private void finish(Work work) {
+        Throwable crash = ending.failure();
+        if (crash != null && policy.savesState()) {
+            work.takenBack(crash);
+        } else if (work.commits()) {
+            commitAndRelease(work);
+        }
+        work.finished();
+    }
+
+    private void commitAndRelease(Work work) {
+        CompletableFuture<Checkpoint> commit;
+        try {
+            // a child that terminates itself commits its last turns together with its end
+            commit = ending.terminates() ? termination() : commit(collect(policy.savesState()));
+        } catch (Throwable e) {
+            ending.crash(e);
+            work.notCaptured(e);
+            return;
+        }
+        HeldAnswers.Answer answer = work.answer();
+        if (answer != null) {
+            held.releaseAfter(commit, answer);
+        }
+    }
+
+    private ChildChange collect(boolean withState) {
+        return withState ? state.collect().then(reminders.take()) : reminders.take();
+    }
+
+    private CompletableFuture<Checkpoint> commit(ChildChange change) {
+        CompletableFuture<Checkpoint> commit = policy.commit(change);
+        if (change.changesRuns()) {
+            lastWithRuns = commit;
+        }
+        return commit;
+    }
+
+    // ---- commits outside the end of a turn
+
+    /** Commits the state and all else that the child has changed so far. */
+    CompletableFuture<Checkpoint> checkpoint() {
+        return commit(collect(true));
+    }
+
+    CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
+        return policy.saveAhead(change);
+    }
+
+    private CompletableFuture<Checkpoint> termination() {
+        termination = termination == null ? new CompletableFuture<>() : termination;
+        return termination;
+    }
+
+    /**
+     * Commits the end for good, with the receipts that the tombstone will keep. The last answers wait for that. Otherwise
+     * the child could come back after the loss of its node, although its caller was told that it has ended.
+     */
+    CompletableFuture<Checkpoint> commitTermination() {
+        ending.decideTermination();
+        CompletableFuture<Checkpoint> awaited = termination();
+        var unused = commit(reminders.take().then(ChildChange.ofTermination(state.onlyReceipts())))
+                .whenCompleteAsync(
+                        (where, failure) -> {
+                            if (failure == null) {
+                                awaited.complete(where);
+                            } else {
+                                awaited.completeExceptionally(failure);
+                            }
+                        },
+                        Runnable::run);
+        return awaited;
+    }
+
+    /** Completes when the answers have left that wait for the commits so far. */
+    CompletableFuture<@Nullable Void> settled() {
+        CompletableFuture<@Nullable Void> settled = new CompletableFuture<>();
+        if (termination != null && !ending.terminates()) {
+            termination.completeExceptionally(new IllegalStateException("the child has crashed before its end"));
+        }
+        held.releaseAfter(policy.last(), failure -> settled.complete(null));
+        return settled;
+    }
+
+    /** Tells all who wait for a commit that it may be lost. Can be called on any thread. */
+    void giveUpCommits(String why) {
+        Throwable failure = new IllegalStateException(why);
+        policy.last().completeExceptionally(failure);
+        held.giveUp(failure);
+    }
+
+    /** Whether a state that is captured now could be saved alone, without the reminders and runs of its turns being lost. */
+    boolean stateStandsAlone() {
+        return !reminders.anyUncommitted() && lastWithRuns.isDone() && !lastWithRuns.isCompletedExceptionally();
+    }
+
+    /** Can be called on any thread. */
+    boolean isCommitting() {
+        return !policy.last().isDone();
+    }
+
+    /** Whether the answers that wait for commits have used up the memory for messages. Can be called on any thread. */
+    boolean holdTooMuch() {
+        return held.areTooLarge();
+    }
+
+    // ---- open turns
+
+    /** Finishes a turn when its stage is complete. Until then the next one waits, unless the child is reentrant. */
+    private void keepOpen(Work work, CompletableFuture<?> stage) {
+        if (open.isEmpty()) {
+            open = Collections.newSetFromMap(new IdentityHashMap<>());
+        }
+        open.add(work);
+        anyOpen = true;
+        asker = ending.isRequested() ? work : asker; // no turn begins after that request
+        mailbox.retain(Objects.requireNonNull(work.delivery()));
+        Executor next = stage.isDone() ? Runnable::run : thread::order;
+        var unused = stage.whenCompleteAsync(
+                (result, failure) -> next.execute(() -> resume(work, result, failure)), Runnable::run);
+    }
+
+    private void resume(Work work, @Nullable Object result, @Nullable Throwable failure) {
+        if (!open.contains(work)) {
+            return; // the child has stopped, and the caller was told
+        }
+        close(work);
+        boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
+        conclude(work, result, failure != null && wrapped ? failure.getCause() : failure);
+    }
+
+    private void close(Work work) {
+        open.remove(work);
+        anyOpen = !open.isEmpty();
+        mailbox.release(Objects.requireNonNull(work.delivery()));
+    }
+
+    /**
+     * Called while the instance wants to end, but has open turns. The one that has asked for the end may finish. After it,
+     * the others have the same limit, whichever way the end was asked for.
+     */
+    void limitOpenTurns() {
+        if (!openTurnsAreLimited && child.traits().reentrant() && (asker == null || !open.contains(asker))) {
+            openTurnsAreLimited = true;
+            Runnable cut = () -> thread.order(this::cutShort);
+            services.timer().after(OTHER_ANSWERS, cut, cut);
+        }
+    }
+
+    /** Ends all open turns without their answers, because the instance stops. */
+    void cutShort() {
+        List<Work> unfinished = List.copyOf(open);
+        boolean halfDone = ending.terminates()
+                ? anyOpen && !openTurnsAreLimited
+                : unfinished.stream().anyMatch(Work::isRepeated);
+        if (halfDone && policy.savesState()) {
+            ending.takeBack();
+        }
+        for (Work work : unfinished) {
+            close(work);
+            work.cutShort();
+        }
+    }
+
+    /** Can be called on any thread. */
+    boolean anyOpen() {
+        return anyOpen;
+    }
+
+    Duration ageOfOldestOpen() {
+        long now = services.time().nanos();
+        return Duration.ofNanos(open.stream()
+                .mapToLong(work -> now - Objects.requireNonNull(work.delivery()).arrivedAtNanos())
+                .max()
+                .orElse(0));
+    }
+}

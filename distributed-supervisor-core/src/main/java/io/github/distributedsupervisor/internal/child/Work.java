@@ -1,0 +1,81 @@
+package io.github.distributedsupervisor.internal.child;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a child does in one turn: a message, a timer, a run, a merge or a background step. {@link Turns} calls these
+ * methods in their order, on the child's thread, except where noted.
+ */
+interface Work {
+
+    /** What follows from {@link #admit}. */
+    enum Admission {
+        RUN,
+        /** It has its answer without running, which still waits for what the child has changed before. */
+        ANSWERED,
+        /** Nothing more is to be done in this turn. */
+        SKIPPED
+    }
+
+    /** The message behind this work; null for other work. */
+    default @Nullable Delivery delivery() {
+        return null;
+    }
+
+    default Admission admit() {
+        return Admission.RUN;
+    }
+
+    /** Runs the code of the child. If the result is a stage, the turn stays open until that is complete. */
+    @Nullable
+    Object run() throws Throwable;
+
+    default void returned(@Nullable Object result) {}
+
+    /** Returns whether the exception is a crash. */
+    default boolean isCrash(Throwable failure) {
+        return true;
+    }
+
+    default void threw(Throwable failure, boolean isCrash) {}
+
+    /** Called instead of the two above when the instance stops while the turn is open. */
+    default void cutShort() {}
+
+    /** False when its changes are committed together with those of a later turn. */
+    default boolean commits() {
+        return true;
+    }
+
+    /** What waits for the commit; null when nothing does. */
+    default HeldAnswers.@Nullable Answer answer() {
+        return null;
+    }
+
+    /** Called instead of the release of its answer when its changes were taken back. */
+    default void takenBack(Throwable crash) {}
+
+    /** Called instead of the release of its answer when the state could not be captured, which is a crash. */
+    default void notCaptured(Throwable failure) {
+        takenBack(failure);
+    }
+
+    /** The turn is over, although its answer may still wait. */
+    default void finished() {}
+
+    /** The thread leaves this work, whose turn may still be open. */
+    default void left() {}
+
+    /** Whether its caller repeats it if the answer is lost. */
+    default boolean isRepeated() {
+        return false;
+    }
+
+    /** An action of the child, such as a timer. Any exception is a crash. */
+    static Work of(Runnable action) {
+        return () -> {
+            action.run();
+            return null;
+        };
+    }
+}

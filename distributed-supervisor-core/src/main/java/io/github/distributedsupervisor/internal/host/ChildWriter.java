@@ -1,0 +1,430 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.child.Confirmation;
+import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.RunningChild;
+import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.records.BetweenRuns;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns the record of one child on this node, and writes its changes one after the other, each on the result of the last.
+ * The host's changes run on the control thread. Those of the child run on whichever thread is at hand, and those that wait
+ * share one write. The control thread hears of them only if they change runs or the phase, or are refused.
+ */
+final class ChildWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChildWriter.class);
+
+    /**
+     * What the writers of a node share.
+     *
+     * @param listener is called on the control thread
+     */
+    record Services(
+            RecordSaves records,
+            Confirmations confirmations,
+            ChildCatalog catalog,
+            Timer control,
+            Time time,
+            Listener listener) {}
+
+    /** Hears what a write has brought about. */
+    interface Listener {
+
+        /** The child has changed its reminders, or the end of its run is written. */
+        void runsChanged(RunningChild process, boolean runEnded);
+
+        /** Another node has changed the record, so the child must stop here. Called once. */
+        void replaced(RunningChild process);
+    }
+
+    private final Services services;
+    private volatile ChildRecord record;
+
+    /** The instance whose changes are accepted; null when the child has left this node. */
+    private volatile @Nullable RunningChild instance;
+
+    /** The write that is under way, and those that wait for it; null when there is none. Guarded by this object. */
+    private @Nullable Deque<Write> writes;
+
+    /** Whether the store has the record that the host has written last. Control thread only. */
+    private boolean stored;
+
+    /** Control thread only. */
+    private boolean replaced;
+
+    private sealed interface Write {}
+
+    /** Runs on the control thread, and must end with {@link #next}. */
+    private record ByHost(Runnable step) implements Write {}
+
+    /** The changes of some turns. It takes further ones until it begins. */
+    private static final class ByChild implements Write {
+        final RunningChild process;
+        final List<Confirmations.Awaited> awaited = new ArrayList<>(1);
+        ChildChange change = ChildChange.NONE;
+
+        ByChild(RunningChild process) {
+            this.process = process;
+        }
+    }
+
+    ChildWriter(ChildRecord record, Services services) {
+        this.record = record;
+        this.services = services;
+    }
+
+    /** As it was written last. Any thread. */
+    ChildRecord record() {
+        return record;
+    }
+
+    /** The record as it will be when the changes of the child so far are written. Any thread. */
+    synchronized ChildRecord planned() {
+        ChildRecord planned = record;
+        for (Write write : writes == null ? List.<Write>of() : writes) {
+            if (write instanceof ByChild own && own.change.changesRuns()) {
+                planned = planned.withSpec(withRuns(planned.spec(), own.change));
+            }
+        }
+        return planned;
+    }
+
+    /** @param process null when the child has left */
+    void serve(@Nullable RunningChild process) {
+        instance = process;
+    }
+
+    // ---- the changes of the child, on any thread
+
+    /** See {@link ProcessOwner#save}. */
+    CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
+        return save(process, change, write -> services.confirmations().join(write.awaited, confirmation));
+    }
+
+    private CompletableFuture<Checkpoint> save(
+            RunningChild process, ChildChange change, Function<ByChild, CompletableFuture<Checkpoint>> waiter) {
+        CompletableFuture<Checkpoint> confirmed;
+        ByChild write;
+        boolean begins;
+        synchronized (this) {
+            if (!process.equals(instance)) {
+                return CompletableFuture.failedFuture(wasReplaced());
+            }
+            if (writes != null
+                    && writes.size() > 1
+                    && writes.getLast() instanceof ByChild last
+                    && last.process.equals(process)) {
+                write = last;
+                begins = false;
+            } else {
+                write = new ByChild(process);
+                begins = add(write);
+            }
+            write.change = write.change.then(change);
+            confirmed = waiter.apply(write);
+        }
+        if (begins) {
+            begin(write);
+        }
+        return confirmed;
+    }
+
+    private void begin(ByChild write) {
+        if (record.host() == null) { // only code that has ignored its stop can come so late
+            fail(write);
+        } else {
+            attempt(record, before -> applied(write.change, before), Runnable::run, outcome -> ended(write, outcome));
+        }
+    }
+
+    private ChildRecord applied(ChildChange change, ChildRecord before) {
+        byte[] state = change.savedState();
+        ChildRecord after = state == null ? before : before.checkpointed(state);
+        if (change.changesRuns() || state == null) { // also an empty change makes a new revision
+            after = after.withSpec(withRuns(after.spec(), change));
+        }
+        if (change.terminates()) {
+            return after.stopping(services.time().epochMillis());
+        }
+        return change.endOfRun() != null && change.endOfRun().announced() ? BetweenRuns.begin(after) : after;
+    }
+
+    private static StoredSpec withRuns(StoredSpec spec, ChildChange change) {
+        ChildChange.EndOfRun end = change.endOfRun();
+        return RunPlanner.remind(
+                end == null ? spec : RunPlanner.ended(spec, end.run(), end.past(), end.again()), change.reminders());
+    }
+
+    private void ended(ByChild write, @Nullable Outcome outcome) {
+        if (outcome == null || !outcome.applied()) {
+            fail(write);
+            return;
+        }
+        ChildChange change = write.change;
+        ChildRecord written;
+        synchronized (this) { // together, or planned() would apply the change twice
+            record = Objects.requireNonNullElse(outcome.current(), record);
+            written = record;
+            write.change = ChildChange.NONE;
+        }
+        if (change.changesRuns() || change.terminates()) {
+            onControl(() -> {
+                list();
+                services.listener().runsChanged(write.process, change.endOfRun() != null);
+            });
+        }
+        next(false);
+        for (Confirmations.Awaited each : write.awaited) {
+            services.confirmations().await(each, written, outcome, () -> writeAgain(write.process, each));
+        }
+    }
+
+    private void writeAgain(RunningChild process, Confirmations.Awaited awaited) {
+        CompletableFuture<Checkpoint> again = save(process, ChildChange.NONE, write -> {
+            write.awaited.add(awaited);
+            return awaited.confirmed();
+        });
+        if (again.isCompletedExceptionally()) {
+            awaited.confirmed().completeExceptionally(wasReplaced());
+        }
+    }
+
+    private void fail(ByChild write) {
+        write.awaited.forEach(each -> each.confirmed().completeExceptionally(wasReplaced()));
+        next(false);
+    }
+
+    private static Exception wasReplaced() {
+        return new IllegalStateException("this instance was replaced");
+    }
+
+    // ---- the changes of the host, on the control thread
+
+    /** @param otherwise runs instead of {@code then} when the change was not written. Later changes wait for both */
+    void change(UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
+        inTurn(() -> attempt(record, update, services.control(), outcome -> {
+            if (outcome != null && outcome.applied()) {
+                recorded(outcome.current());
+                stored = outcome.stored();
+                then.run();
+            } else {
+                otherwise.run();
+            }
+            next(true);
+        }));
+    }
+
+    /** For the action that follows a change. */
+    boolean isStored() {
+        return stored;
+    }
+
+    /** Writes the record over an older one, or creates it when there is none. */
+    void rewrite(@Nullable ChildRecord older, long now) {
+        inTurn(() -> {
+            var unused = services.records()
+                    .compareAndSet(older, record.rewrittenOver(older, now))
+                    .whenCompleteAsync(
+                            (outcome, failure) -> {
+                                recorded(outcome != null && outcome.applied() ? outcome.current() : null);
+                                next(true);
+                            },
+                            services.control());
+        });
+    }
+
+    /** Continues the child under a later record if that comes from a merge, and returns whether it does. */
+    boolean adopt(ChildRecord later) {
+        if (!wasMerged(later)) {
+            return false;
+        }
+        inTurn(() -> {
+            if (wasMerged(later)) { // an earlier change may have adopted it
+                continueAs(later);
+            }
+            next(true);
+        });
+        return true;
+    }
+
+    /**
+     * Makes the last change of a child that was fenced, unless it is known to be replaced.
+     *
+     * @param saves returns whether it saves the changed record
+     */
+    void afterFencing(UnaryOperator<ChildRecord> update, Predicate<ChildRecord> saves) {
+        inTurn(() -> {
+            if (!replaced) {
+                replaced = true;
+                ChildRecord released = Registry.resultOf(record, update.apply(record));
+                recorded(saves.test(released) ? released : null);
+            }
+            next(true);
+        });
+    }
+
+    private void inTurn(Runnable step) {
+        if (add(new ByHost(step))) {
+            step.run();
+        }
+    }
+
+    private void recorded(@Nullable ChildRecord written) {
+        if (written != null) {
+            record = written;
+            list();
+        }
+    }
+
+    private void list() {
+        if (instance != null) { // otherwise this node would count it for ever
+            services.catalog().hosts(record);
+        }
+    }
+
+    // ---- one write
+
+    /** Returns whether it is the only one, which its caller must then begin. */
+    private synchronized boolean add(Write write) {
+        writes = writes == null ? new ArrayDeque<>(2) : writes;
+        writes.add(write);
+        return writes.size() == 1;
+    }
+
+    private void next(boolean onControl) {
+        Write next;
+        synchronized (this) {
+            Objects.requireNonNull(writes).remove();
+            next = writes.peek();
+            writes = next == null ? null : writes;
+        }
+        if (next instanceof ByChild own) {
+            begin(own);
+        } else if (next instanceof ByHost host && onControl) {
+            host.step().run();
+        } else if (next instanceof ByHost host) {
+            onControl(host.step());
+        }
+    }
+
+    /**
+     * @param expected the record that was written last; null to create it again after the map has lost it
+     * @param thread gets an outcome that was applied. All others go to the control thread
+     * @param end gets the outcome; null when there is none
+     */
+    private void attempt(
+            @Nullable ChildRecord expected,
+            UnaryOperator<ChildRecord> update,
+            Executor thread,
+            Consumer<@Nullable Outcome> end) {
+        ChildRecord changed;
+        try {
+            changed = update.apply(record);
+        } catch (RuntimeException e) {
+            LOG.error("cannot calculate a change of the record of child '{}'; the change is skipped", record.name(), e);
+            end.accept(null);
+            return;
+        }
+        var unused = services.records()
+                .save(expected, changed)
+                .whenCompleteAsync(
+                        (outcome, failure) -> {
+                            if (outcome == null) {
+                                LOG.debug(
+                                        "the supervisor was closed before the record of '{}' was written",
+                                        record.name(),
+                                        failure);
+                                thread.execute(() -> end.accept(null));
+                            } else if (outcome.applied()) {
+                                thread.execute(() -> end.accept(outcome));
+                            } else {
+                                onControl(() -> refused(outcome, expected != null, update, end));
+                            }
+                        },
+                        Runnable::run);
+    }
+
+    private void refused(
+            Outcome outcome, boolean expectedOne, UnaryOperator<ChildRecord> update, Consumer<@Nullable Outcome> end) {
+        ChildRecord current = outcome.current();
+        // after the child has left, a later record is that of its successor
+        if (current != null && instance != null && wasMerged(current)) {
+            continueAs(current);
+            attempt(record, update, services.control(), end);
+        } else if (current == null && expectedOne) {
+            LOG.warn("the record of child '{}' was missing and is written again", record.name());
+            attempt(null, update, services.control(), end);
+        } else {
+            RunningChild running = instance;
+            if (!replaced && running != null) {
+                LOG.warn(
+                        "another node has changed the record of child '{}', so the child stops here: {}",
+                        record.name(),
+                        current);
+                services.listener().replaced(running);
+            }
+            replaced = true;
+            end.accept(outcome);
+        }
+    }
+
+    /** Gives a running instance the higher incarnation that its record got in the merge of a split cluster. */
+    private void continueAs(ChildRecord merged) {
+        LOG.info(
+                "child '{}' continues with incarnation {} after the merge of a split cluster",
+                record.name(),
+                merged.incarnation());
+        recorded(merged);
+        RunningChild running = instance;
+        if (running != null) {
+            running.continueAs(merged.incarnation());
+        }
+    }
+
+    /**
+     * Whether the record of a running child was changed by the merge of a split cluster. Only the host and such a merge
+     * write this record while the child runs.
+     */
+    private boolean wasMerged(ChildRecord current) {
+        ChildRecord known = record;
+        return current.incarnation() > known.incarnation()
+                && current.phase() == known.phase()
+                && current.startId().equals(known.startId())
+                && current.live()
+                && known.host() != null
+                && known.host().equals(current.host());
+    }
+
+    private void onControl(Runnable action) {
+        try {
+            services.control().execute(action);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the supervisor was closed while the record of '{}' was written", record.name(), e);
+        }
+    }
+}
