@@ -28,7 +28,8 @@ class ForgedRequestsTest {
     static void startTwoNodes() {
         cluster = TestCluster.of(2);
         supervisor = cluster.first();
-        forger = new HazelcastTransport(cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE);
+        forger = new HazelcastTransport(
+                cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE, null);
     }
 
     @AfterAll

@@ -171,7 +171,8 @@ class OperationsOnChangingClusterTest {
         try (cluster) {
             String id = member.getCluster().getLocalMember().getUuid().toString();
             SilentNode silent = new SilentNode(id);
-            Transport transport = new HazelcastTransport(member, "default", new ForbiddenCodec(), SizeLimits.NONE);
+            Transport transport =
+                    new HazelcastTransport(member, "default", new ForbiddenCodec(), SizeLimits.NONE, null);
             transport.attach(silent);
             DistributedSupervisor first = cluster.first();
             // repeated as by a real node, because the other one may not know this member yet

@@ -46,7 +46,8 @@ class RepeatedRequestsTest {
     static void startTwoNodes() {
         cluster = TestCluster.of(2, builder -> builder.store(STORE).childType(HesitantChild.class));
         supervisor = cluster.first();
-        asker = new HazelcastTransport(cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE);
+        asker = new HazelcastTransport(
+                cluster.nodes.get(1).hazelcast(), "default", new PlainCodec(), SizeLimits.NONE, null);
     }
 
     @AfterAll

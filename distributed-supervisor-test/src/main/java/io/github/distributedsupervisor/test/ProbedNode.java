@@ -70,6 +70,14 @@ final class ProbedNode implements HostParts.Node {
     public void replacedHasLeft(String name) {}
 
     @Override
+    public boolean coordinates(String name) {
+        return false;
+    }
+
+    @Override
+    public void rests(String name) {}
+
+    @Override
     public boolean announcesRuns(ChildRecord record) {
         return false;
     }

@@ -7,6 +7,8 @@ import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What travels between a caller and a child besides the message and its answer.
@@ -37,6 +39,11 @@ public record CallRules(
                 new ExceptionReader(exceptions, codec),
                 once,
                 defaults);
+    }
+
+    /** The same for a node of a cluster, whose search finds {@linkplain OnceRules#earlierNodes earlier nodes}. */
+    public CallRules inCluster(Supplier<@Nullable String> search) {
+        return new CallRules(answers, contexts, writer, reader, once.inCluster(search), defaults);
     }
 
     /** Without limits and settings, for a child that runs outside a supervisor. */

@@ -12,13 +12,15 @@ public final class OnceRules {
     private final int maxBytes;
     private final @Nullable String whyUnsafe;
     private final boolean bindsToCaller;
-    private volatile Supplier<@Nullable String> earlierNodes = () -> null;
+    private final Supplier<@Nullable String> earlierNodes;
 
     OnceRules(int maxBytes, @Nullable String whyUnsafe) {
-        this(maxBytes, whyUnsafe, false);
+        this(maxBytes, whyUnsafe, false, () -> null);
     }
 
-    private OnceRules(int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller) {
+    private OnceRules(
+            int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller, Supplier<@Nullable String> earlierNodes) {
+        this.earlierNodes = earlierNodes;
         this.maxBytes = maxBytes;
         this.whyUnsafe = whyUnsafe;
         this.bindsToCaller = bindsToCaller;
@@ -28,7 +30,8 @@ public final class OnceRules {
         return new OnceRules(
                 maxBytes,
                 unsafeIn(settings, stored),
-                settings.behaviour().defaults().includes(Defaults.V0_4));
+                settings.behaviour().defaults().includes(Defaults.V0_4),
+                () -> null);
     }
 
     private static @Nullable String unsafeIn(Settings settings, boolean stored) {
@@ -59,8 +62,8 @@ public final class OnceRules {
         return earlierNodes.get();
     }
 
-    public void findsEarlierNodesBy(Supplier<@Nullable String> search) {
-        earlierNodes = search;
+    OnceRules inCluster(Supplier<@Nullable String> search) {
+        return new OnceRules(maxBytes, whyUnsafe, bindsToCaller, search);
     }
 
     /** Refuses what an earlier version cannot handle: a call that takes effect once, or a name with an escaped id. */

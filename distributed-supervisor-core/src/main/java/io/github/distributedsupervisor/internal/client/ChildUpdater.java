@@ -61,7 +61,7 @@ record ChildUpdater(
     }
 
     private DeclarationRules askNodes(String name) {
-        DeclarationWatch watch = parts.node().declarations();
+        DeclarationWatch watch = parts.declarations();
         DeclarationPolls.Result poll = DefaultSupervisor.join(coordinators.untilClosed(watch.polls.poll()));
         List<String> earlier = parts.directory().nodes().stream()
                 .filter(node -> poll.earlierVersions().contains(node.id()))

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Sends requests to the coordinator of a name. Repeats a request until it gets a final reply, for example while the
  * coordinator changes. This is safe, because requests are idempotent.
  */
-final class CoordinatorClient {
+public final class CoordinatorClient {
 
     /** Why nothing can start yet, and what to do. */
     static final String BEFORE_START = "no node is ready to take children: this one will be when the application has"
@@ -47,7 +47,7 @@ final class CoordinatorClient {
     }
 
     /** @param local answers the requests that this node sends to itself */
-    CoordinatorClient(
+    public CoordinatorClient(
             NodeDirectory directory,
             Transport transport,
             Threads threads,
@@ -61,7 +61,7 @@ final class CoordinatorClient {
     }
 
     /** Sends a request. Completes with the final reply, which is never RETRY, or fails when the time is over. */
-    CompletableFuture<NodeReply> ask(ChildRequest.Named request, Duration timeout) {
+    public CompletableFuture<NodeReply> ask(ChildRequest.Named request, Duration timeout) {
         return ask(request, timeout, this::send);
     }
 

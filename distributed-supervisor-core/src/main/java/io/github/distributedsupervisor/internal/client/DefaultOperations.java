@@ -55,9 +55,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
 final class DefaultOperations implements SupervisorOperations {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultOperations.class);
 
     private static final long ANSWER_MILLIS = 2_000;
     private static final long LATE_MILLIS = 500;
@@ -86,7 +90,8 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public NodeReport local() {
-        return parts.node().report();
+        return parts.queries()
+                .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
     }
 
     // ---- questions
@@ -416,18 +421,21 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public int unconvertedRecords() {
-        return parts.node().unconvertedRecords();
+        return parts.unconvertedRecords().getAsInt();
     }
 
     @Override
     public Optional<NodeRole> role() {
-        return parts.node().role();
+        return parts.context().status().role();
     }
 
     @Override
     public int acceptLostNodes() {
         coordinators.requireOpen();
-        return parts.node().acceptLostNodes();
+        int lost = parts.context().status().acceptLosses();
+        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
+        parts.directory().exchange();
+        return lost;
     }
 
     /** Whether the map knows the child, if that is cheaper to find out than its {@link #record}. */
@@ -452,8 +460,7 @@ final class DefaultOperations implements SupervisorOperations {
         if (parts.node().hasLeft()) {
             return record(name, patience); // it has no lease any more; the coordinator checks what it has read
         }
-        CompletableFuture<@Nullable ChildRecord> confirmed =
-                parts.node().keeper().confirmedRead(() -> read(name));
+        CompletableFuture<@Nullable ChildRecord> confirmed = parts.keeper().confirmedRead(() -> read(name));
         try {
             return result(confirmed, patience);
         } catch (SupervisorException e) {

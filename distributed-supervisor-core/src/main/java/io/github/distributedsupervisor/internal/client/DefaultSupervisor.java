@@ -13,17 +13,22 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
+import io.github.distributedsupervisor.internal.coordinator.Auditor;
+import io.github.distributedsupervisor.internal.coordinator.ChildQueries;
+import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
-import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -36,7 +41,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
-import io.github.distributedsupervisor.internal.transport.Transport;
+import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import java.time.Duration;
@@ -49,6 +54,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,31 +76,43 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     /** The objects that the supervisor delegates to. */
     public record Parts(
             LocalNode node,
-            NodeDirectory directory,
-            RecordLookup records,
+            NodeContext context,
             ChildHost host,
             ChildTypes types,
-            Transport transport,
+            CoordinatorClient coordinators,
+            LeaseKeeper keeper,
+            ChildQueries queries,
+            Auditor auditor,
+            DeclarationWatch declarations,
+            IntSupplier unconvertedRecords,
             Messenger messenger,
             Channels channels,
-            TimeoutCauses causes,
+
             EventDispatcher events,
             PartitionReplicas replicas,
             @Nullable FlightRecorder recorder,
-            ThreadPools threads) {}
+            ThreadPools threads) {
+
+        NodeDirectory directory() {
+            return context.directory();
+        }
+
+        RecordLookup records() {
+            return context.lookup();
+        }
+    }
 
     public DefaultSupervisor(String name, Parts parts, Settings settings) {
         this.name = name;
         this.parts = parts;
         this.settings = settings;
-        this.coordinators = new CoordinatorClient(
-                parts.directory(), parts.transport(), parts.threads(), parts.node()::control, parts.causes());
+        this.coordinators = parts.coordinators();
         OnceRules once = parts.messenger().calls.once();
-        once.findsEarlierNodesBy(parts.directory()::useFormat8);
+
         this.starter = new ChildStarter(
                 coordinators,
                 parts.types(),
-                parts.node()::runs,
+                this::runs,
                 child -> {
                     once.requireNodesFor(child, false);
                     return ref(child);
@@ -103,7 +121,11 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
         this.operations = new DefaultOperations(parts, descriptions, coordinators, settings);
-        parts.node().declarations().sendsUpdatesBy(request -> coordinators.ask(request, settings.startTimeout()));
+    }
+
+    /** Whether this node runs the child, and no other node can have taken it over. */
+    private boolean runs(String child) {
+        return parts.context().leases().holds() && parts.host().hosts(child);
     }
 
     @Override
@@ -345,7 +367,10 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 parts.messenger().droppedCasts.count(),
                 parts.channels().lateReplies(),
                 parts.events().dropped(),
-                parts.node().audit());
+                new AuditReport(
+                        parts.auditor().count(Audit.Finding.MISSING),
+                        parts.auditor().count(Audit.Finding.DUPLICATE),
+                        parts.auditor().count(Audit.Finding.ORPHAN)));
     }
 
     @Override

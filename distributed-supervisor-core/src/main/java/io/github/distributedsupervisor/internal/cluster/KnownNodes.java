@@ -20,8 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What this node announces about itself, and the last announcement of each other node. Any thread. */
@@ -38,6 +36,7 @@ final class KnownNodes {
     private final NodeIdentity identity;
     private final String settings;
     private final Authority guard;
+    private final NodeDirectory.Load load;
     private final Set<String> types;
     private final ClusterTime time;
     private final FormatAgreement format = new FormatAgreement();
@@ -49,14 +48,12 @@ final class KnownNodes {
     /** The number of children that all other nodes have got from this one. */
     private volatile int announcedChildren;
 
-    private volatile IntSupplier children = () -> 0;
-    private volatile BooleanSupplier hangs = () -> false;
-
     KnownNodes(
             HazelcastInstance hazelcast,
             PartitionTable partitions,
             NodeIdentity identity,
             Authority guard,
+            NodeDirectory.Load load,
             Set<String> types,
             ClusterTime time) {
         this.hazelcast = hazelcast;
@@ -65,6 +62,7 @@ final class KnownNodes {
         this.identity = identity;
         this.settings = identity.settingsText();
         this.guard = guard;
+        this.load = load;
         this.types = types;
         this.time = time;
     }
@@ -79,11 +77,7 @@ final class KnownNodes {
         if (!guard.isAdmitted()) {
             return NodeState.ABSENT;
         }
-        return state == NodeState.READY && (hangs.getAsBoolean() || guard.isHindered()) ? NodeState.HANGING : state;
-    }
-
-    void hangsWhen(BooleanSupplier newHangs) {
-        this.hangs = newHangs;
+        return state == NodeState.READY && (load.hangs() || guard.isHindered()) ? NodeState.HANGING : state;
     }
 
     synchronized void become(NodeState newState) {
@@ -108,17 +102,13 @@ final class KnownNodes {
         }
     }
 
-    void countsChildrenBy(IntSupplier count) {
-        this.children = count;
-    }
-
     synchronized Announcement own() {
         Member local = local();
         NodeState current = state();
         if (current != NodeState.ABSENT) {
             time.fix(); // not before, so that a standby still takes over the time of the active nodes
         }
-        int count = children.getAsInt();
+        int count = load.children();
         if (count != announcedChildren) {
             announceAgain(); // perhaps only some nodes get this number
         }
@@ -240,7 +230,7 @@ final class KnownNodes {
 
     /** Whether the others have this node's number of children, and this node waits for none of their numbers. */
     boolean countsAreAnnounced() {
-        return announcedChildren == children.getAsInt() && placed.isEmpty();
+        return announcedChildren == load.children() && placed.isEmpty();
     }
 
     @Nullable

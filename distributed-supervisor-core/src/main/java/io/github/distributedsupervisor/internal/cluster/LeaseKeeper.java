@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +31,7 @@ public final class LeaseKeeper {
     private final Time time;
     private final long periodMillis;
     private final GracePeriod gracePeriod;
-    private final Runnable onLost;
-    private final Runnable onHeld;
+    private final Children children;
     private final Timer thread;
     private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
     private final Object lock = new Object();
@@ -49,31 +47,33 @@ public final class LeaseKeeper {
     /** A caller that waits until the lease is confirmed by answers to a question that was asked after {@code since}. */
     private record Confirmation(Lease.Moment since, CompletableFuture<@Nullable Void> confirmed) {}
 
-    /**
-     * What the keeper needs from the children of this node. The actions run on its thread and must not block.
-     *
-     * @param stop stops them, because other nodes may run them
-     * @param letRun lets them run, again or for the first time
-     * @param areGone tells whether none is here; any thread
-     * @param areStopped the same, except for those that ignore their interruption
-     * @param reconcile starts a pass over the records
-     * @param handOffDurable gives those that cannot answer without the store to other nodes
-     */
-    public record Children(
-            Runnable stop,
-            Runnable letRun,
-            BooleanSupplier areGone,
-            BooleanSupplier areStopped,
-            Runnable reconcile,
-            Runnable handOffDurable) {}
+    /** What the keeper needs from the children of this node. No method blocks. */
+    public interface Children {
+        /** Stops them, because other nodes may run them. */
+        void stop();
+
+        /** Lets them run, again or for the first time. */
+        void letRun();
+
+        /** Whether none is here. */
+        boolean areGone();
+
+        /** The same, except for those that ignore their interruption. */
+        boolean areStopped();
+
+        /** Starts a pass over the records. */
+        void reconcile();
+
+        /** Gives those that cannot answer without the store to other nodes. */
+        void handOffDurable();
+    }
 
     /** @param thread used only by this class and its policy */
     public LeaseKeeper(NodeContext context, Children children, Timer thread) {
         this.lease = context.guard().lease();
         this.time = lease.time();
         this.periodMillis = Math.max(1, lease.length().toMillis() / ROUNDS_PER_LEASE);
-        this.onLost = children.stop();
-        this.onHeld = children.letRun();
+        this.children = children;
         this.thread = thread;
         this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, thread, children));
         this.gracePeriod = new GracePeriod(policy.patienceMillis());
@@ -290,14 +290,14 @@ public final class LeaseKeeper {
     private void stopChildren(String why) {
         if (gracePeriod.shouldStopChildren()) {
             LOG.warn("this node stops its children: {}", why);
-            onLost.run();
+            children.stop();
         }
     }
 
     private void recovered() {
         synchronized (lock) {
             if (suspended) {
-                return; // the caller of suspend() stops the children, and onHeld must not run after that
+                return; // the caller of suspend() stops the children, and they must not run after that
             }
             if (gracePeriod.everHeld() && gracePeriod.isUp()) {
                 LOG.info("this node has a lease again after {} ms", gracePeriod.upMillis(time.millis()));
@@ -305,7 +305,7 @@ public final class LeaseKeeper {
             gracePeriod.end();
             lease.clearLapse();
             policy.recovered();
-            onHeld.run();
+            children.letRun();
         }
     }
 }

@@ -26,9 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +53,14 @@ public class NodeDirectory {
     private final ClusterTime time;
     private long repetitions;
     private volatile boolean majorityAgrees;
-    private volatile Runnable onChange = () -> {};
-    private volatile Consumer<String> onEmptied = node -> {};
-    private volatile Consumer<String> onGone = node -> {};
+
+    /** What this node announces about its own work. Any thread. */
+    public interface Load {
+        int children();
+
+        /** Whether this node is {@link NodeState#HANGING}. */
+        boolean hangs();
+    }
 
     /** The dependencies of the directory. */
     public record Parts(
@@ -68,6 +70,7 @@ public class NodeDirectory {
             NodeEvents events,
             PlacementStrategy strategy,
             Authority guard,
+            Load load,
             Set<String> types) {
 
         public Parts {
@@ -84,31 +87,7 @@ public class NodeDirectory {
         this.strategy = parts.strategy();
         this.identity = parts.identity();
         this.guard = parts.guard();
-        this.known = new KnownNodes(hazelcast, partitions, identity, guard, parts.types(), time);
-    }
-
-    public void onChange(Runnable newOnChange) {
-        this.onChange = newOnChange;
-    }
-
-    /** Sets the action that runs when another node has given away all its children. */
-    public void onEmptied(Consumer<String> newOnEmptied) {
-        this.onEmptied = newOnEmptied;
-    }
-
-    /** Sets the action that runs when a node is no longer a member. */
-    public void onGone(Consumer<String> newOnGone) {
-        this.onGone = newOnGone;
-    }
-
-    /** Sets the function that counts the children of this node. */
-    public void countsChildrenBy(IntSupplier count) {
-        known.countsChildrenBy(count);
-    }
-
-    /** Sets the function that tells whether this node is {@link NodeState#HANGING}. */
-    public void hangsWhen(BooleanSupplier hangs) {
-        known.hangsWhen(hangs);
+        this.known = new KnownNodes(hazelcast, partitions, identity, guard, parts.load(), parts.types(), time);
     }
 
     /** Counts a child that was assigned to a node, until that node announces its own number. */
@@ -279,7 +258,7 @@ public class NodeDirectory {
             guard.noneAt(member);
             if (known.learnNoneAt(member)) {
                 gone(member);
-                onChange.run();
+                events.tellOwn(MemberListener::changed);
             }
         }
     }
@@ -327,11 +306,11 @@ public class NodeDirectory {
                 guard.left(announcement.node(), announcement.version());
             }
             if (absent || announcement.state() == NodeState.RESTING) {
-                onEmptied.accept(announcement.node());
+                events.tellOwn(listener -> listener.emptied(announcement.node()));
                 gone(announcement.node());
             }
             announceUp(announcement);
-            onChange.run();
+            events.tellOwn(MemberListener::changed);
         }
     }
 
@@ -370,7 +349,7 @@ public class NodeDirectory {
     public void prune() {
         known.retain(partitions.members()).forEach(node -> {
             gone(node);
-            onGone.accept(node);
+            events.tellOwn(listener -> listener.removed(node));
         });
     }
 

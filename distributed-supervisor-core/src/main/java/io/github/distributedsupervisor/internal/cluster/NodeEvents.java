@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.records.NodeEventClaims;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +28,7 @@ public final class NodeEvents {
     private final @Nullable NodeEventClaims claims;
     private final Map<String, Life> present = new HashMap<>();
     private final Map<String, Long> terminating = new HashMap<>();
-    private Consumer<SupervisorNode> onJoined = node -> {};
-    private Consumer<SupervisorNode> onLeft = node -> {};
+    private final List<MemberListener> ownListeners;
 
     /** One run of the supervisor on a node. The version is that of the announcement that the node is ready. */
     private static final class Life {
@@ -47,16 +47,20 @@ public final class NodeEvents {
     }
 
     /** @param claims needed only for {@link NodeMonitoring#ONE_NODE} */
-    public NodeEvents(EventDispatcher events, NodeMonitoring monitoring, @Nullable NodeEventClaims claims) {
+    public NodeEvents(
+            EventDispatcher events,
+            NodeMonitoring monitoring,
+            @Nullable NodeEventClaims claims,
+            List<MemberListener> ownListeners) {
+        this.ownListeners = List.copyOf(ownListeners);
         this.events = events;
         this.monitoring = monitoring;
         this.claims = claims;
     }
 
-    /** Sets actions for each node that joins or is gone, with any {@link NodeMonitoring}. They must not block. */
-    public synchronized void onChange(Consumer<SupervisorNode> joined, Consumer<SupervisorNode> left) {
-        this.onJoined = joined;
-        this.onLeft = left;
+    /** Tells the parts of this node. */
+    void tellOwn(Consumer<MemberListener> event) {
+        ownListeners.forEach(event);
     }
 
     /**
@@ -76,7 +80,7 @@ public final class NodeEvents {
         if (life == null) {
             life = new Life(node, version);
             present.put(node.id(), life);
-            onJoined.accept(node);
+            tellOwn(listener -> listener.joined(node));
         }
         if (!life.told && (mayClaim || monitoring != NodeMonitoring.ONE_NODE)) {
             life.told = true;
@@ -94,7 +98,7 @@ public final class NodeEvents {
         Life life = present.remove(id);
         terminating.remove(id);
         if (life != null) {
-            onLeft.accept(life.node);
+            tellOwn(listener -> listener.left(life.node));
         }
         if (life != null && (mayClaim || monitoring != NodeMonitoring.ONE_NODE)) {
             tell(listener -> listener.nodeDown(life.node), grid -> grid.claimDown(life.key()));

@@ -12,15 +12,13 @@ public final class Checks {
     private final Time time;
     private final int partitions;
     private final AtomicBoolean all = new AtomicBoolean(true);
-    private volatile Runnable look = () -> {};
+    private final Runnable look;
 
-    public Checks(Time time, int partitions) {
+    /** @param look starts a pass soon */
+    public Checks(Time time, int partitions, Runnable look) {
+        this.look = look;
         this.time = time;
         this.partitions = partitions;
-    }
-
-    void areMadeBy(Runnable pass) {
-        look = pass;
     }
 
     /** Starts a pass soon, because members or partitions may have changed. */

@@ -55,9 +55,15 @@ public final class ChildQueries {
     private final ChildDifferences childDifferences;
     private final ProcessLoad load = new ProcessLoad();
     private final AtomicLong waitingBytes = new AtomicLong();
-    private volatile Function<Query, NodeReply> declarations = query -> NodeReply.NONE;
+    private final Function<Query, NodeReply> declarations;
 
-    public ChildQueries(NodeContext context, Host host, ChildTypes types, ChildDifferences childDifferences) {
+    public ChildQueries(
+            NodeContext context,
+            Host host,
+            ChildTypes types,
+            ChildDifferences childDifferences,
+            Function<Query, NodeReply> declarations) {
+        this.declarations = declarations;
         this.context = context;
         this.host = host;
         this.types = types;
@@ -99,10 +105,6 @@ public final class ChildQueries {
         } catch (RuntimeException e) { // for example because Hazelcast has shut down
             return NodeReply.RETRY;
         }
-    }
-
-    public void answersAboutDeclarationsBy(Function<Query, NodeReply> answers) {
-        declarations = answers;
     }
 
     /** Answers on the threads for queries. */

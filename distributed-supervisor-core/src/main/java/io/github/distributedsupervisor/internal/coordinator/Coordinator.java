@@ -68,7 +68,7 @@ public final class Coordinator {
     };
 
     private final Time time;
-    private volatile Runnable onMissingRecord = () -> {};
+    private final Checks checks;
 
     public Coordinator(
             NodeContext context,
@@ -78,7 +78,9 @@ public final class Coordinator {
             Host host,
             Claims claims,
             TakenNames taken,
-            Assignments assignments) {
+            Assignments assignments,
+            Checks checks) {
+        this.checks = checks;
         this.context = context;
         this.types = types;
         this.records = records;
@@ -92,11 +94,6 @@ public final class Coordinator {
         this.time = context.time();
     }
 
-    /** Sets the action that runs when a request finds that the record of a child was removed from the map. */
-    public void onMissingRecord(Runnable action) {
-        this.onMissingRecord = action;
-    }
-
     /**
      * Reads the record for a request. Continues with null only when the child is neither in the store nor on a node.
      */
@@ -106,7 +103,7 @@ public final class Coordinator {
             if ((record == null || !record.live()) && notYet != null) {
                 replyTo.accept(notYet);
             } else if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
-                onMissingRecord.run();
+                checks.all(); // the record was removed from the map
                 replyTo.accept(NodeReply.RETRY);
             } else {
                 then.accept(record);

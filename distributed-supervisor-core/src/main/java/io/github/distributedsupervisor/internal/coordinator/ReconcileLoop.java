@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -59,7 +58,6 @@ public final class ReconcileLoop {
     private final PassReads reads;
     private final AtomicBoolean woken = new AtomicBoolean();
 
-    private final List<Runnable> atEachSweep = new CopyOnWriteArrayList<>();
     private Layout layout = Layout.NONE;
     private boolean sweep;
     private boolean underWay;
@@ -74,9 +72,12 @@ public final class ReconcileLoop {
 
     private long plannedMillis = Long.MAX_VALUE;
     private volatile boolean closed;
-    private volatile RecordListener listener = (compared, coordinated, hosted) -> {};
 
-    /** What the passes work with. */
+    /**
+     * What the passes work with.
+     *
+     * @param atEachSweep must not block
+     */
     public record Parts(
             Checks checks,
             Host host,
@@ -87,7 +88,9 @@ public final class ReconcileLoop {
             Assignments assignments,
             Moves moves,
             ActionRunner runner,
-            OpenRequests open) {}
+            OpenRequests open,
+            RecordListener listener,
+            Runnable atEachSweep) {}
 
     public ReconcileLoop(NodeContext context, Parts parts) {
         this.context = context;
@@ -101,7 +104,6 @@ public final class ReconcileLoop {
                 context.saves().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
         this.thread = context.threads().ownThread("reconcile");
         this.reads = new PassReads(context, thread, this::step);
-        checks.areMadeBy(this::look);
     }
 
     /** Gets the records that a pass has read, on the thread of the loop. */
@@ -111,21 +113,12 @@ public final class ReconcileLoop {
         void see(Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted);
     }
 
-    public void showsRecordsTo(RecordListener newListener) {
-        this.listener = newListener;
-    }
-
-    /** Adds an action that must not block. */
-    public void atEachSweep(Runnable action) {
-        atEachSweep.add(action);
-    }
-
     public void start() {
         thread.repeat(0, sweepMillis, this::sweep);
     }
 
     /** Starts a pass soon. Any thread. */
-    private void look() {
+    public void look() {
         if (!woken.getAndSet(true)) {
             passSoon();
         }
@@ -166,7 +159,7 @@ public final class ReconcileLoop {
         parts.open().answerIfControlHangs();
         directory.repeatAnnouncement();
         parts.host().lookForStuckChildren();
-        atEachSweep.forEach(Runnable::run);
+        parts.atEachSweep().run();
         if (context.leases().holds()) {
             context.upkeep().checkStore();
             context.threads().control().execute(parts.host().stops()::passivateIdle);
@@ -303,7 +296,7 @@ public final class ReconcileLoop {
         };
         if (!trusted.getAsBoolean()) {
             over();
-        } else if (pass.see(records, view, listener)) {
+        } else if (pass.see(records, view, parts.listener())) {
             reads.read(context.lookup()::suspects, decide);
         } else {
             decide.accept(List.of());

@@ -26,13 +26,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the database decide. Only the nodes that its {@link Group} lists run children. This class keeps what this node
- * knows about the row, about its own proposal and about the other nodes. Any thread.
+ * knows about the row, about its own proposal and about the other nodes. {@link MapTrust} knows whether its
+ * map is up to date. Any thread.
  */
 public class GroupGuard extends Authority {
 
@@ -43,12 +43,12 @@ public class GroupGuard extends Authority {
     final ListChanges changes;
     final GroupSetup setup;
     final Roles roles;
+    public final MapTrust trust = new MapTrust(this);
     /** Lasts for the outage tolerance from the last successful beat. */
     private final Lease beaten;
     /** The last announcement of each other member. */
     private final Map<String, Announcement> peers = new HashMap<>();
 
-    private final RecordTrust trust = new RecordTrust();
     private volatile Group row = Group.NONE;
     private @Nullable Set<String> proposal;
     private long waitUntilMillis;
@@ -62,12 +62,12 @@ public class GroupGuard extends Authority {
     private boolean allHeard;
     private boolean takesChildren;
     private boolean resting;
-    private volatile @Nullable String comparisonProblem;
+
     private boolean wantsToBeListed;
-    private volatile boolean admitted;
-    private volatile BooleanSupplier childless = () -> true;
-    private volatile BooleanSupplier holdsRecordsAside = () -> false;
-    private volatile Runnable onChange = () -> {};
+
+    /** Created with the keeper of the lease, before this node hears of others. */
+    private volatile @Nullable GroupLeases policy;
+
     private final AtomicBoolean lossesAccepted = new AtomicBoolean();
 
     public GroupGuard(GroupSetup setup, GroupRules rules, ListChanges changes, ClusterTime time, Lease lease) {
@@ -82,11 +82,18 @@ public class GroupGuard extends Authority {
 
     @Override
     protected LeasePolicy policy(LeasePolicy.Parts parts) {
-        GroupLeases policy = new GroupLeases(parts, this);
-        childless = parts.children().areStopped();
-        onChange = policy::changed;
-        holdsRecordsAside = policy::holdsRecordsAside;
-        return policy;
+        GroupLeases created = new GroupLeases(parts, this);
+        policy = created;
+        return created;
+    }
+
+    private GroupLeases leases() {
+        return Objects.requireNonNull(policy);
+    }
+
+    /** Lets the keepers of the list and of the lease look at what this node has learned. */
+    void changed() {
+        leases().changed();
     }
 
     // ---- the row
@@ -97,7 +104,7 @@ public class GroupGuard extends Authority {
                 setup.id(),
                 row,
                 proposal,
-                wantsToBeListed && !row.lists(setup.id()) && childless.getAsBoolean(),
+                wantsToBeListed && !row.lists(setup.id()) && leases().childrenAreStopped(),
                 takesChildren && !resting,
                 !beaten.isOver(),
                 lease().length().toMillis(),
@@ -141,7 +148,7 @@ public class GroupGuard extends Authority {
                     || !newer.nodes().containsAll(row.nodes())
                     || !standing().isListed()
                     || newer.marked() != row.marked()) {
-                trust.doubt();
+                trust.invalidate();
             }
             if (newer.isRewritten() && row.lists(setup.id())) {
                 setup.records().wentBack(newer, "it had an earlier list of active nodes");
@@ -152,7 +159,7 @@ public class GroupGuard extends Authority {
             waitUntilMillis = time.millis() + newer.waitMillis(); // an author that still waits has passed that on
             resignIfUnlisted();
         }
-        onChange.run();
+        changed();
     }
 
     /** Binds this node to a list until it knows a later term. Returns false when it knows one already. */
@@ -167,7 +174,7 @@ public class GroupGuard extends Authority {
 
     private void resignIfUnlisted() {
         if (!standing().isListed()) {
-            admitted = false;
+            trust.excluded();
             resignations++;
             outsideMillis = time.millis();
             lease().revoke();
@@ -242,7 +249,7 @@ public class GroupGuard extends Authority {
             peers.put(other.node(), other);
         }
         if (before == null || (standing.asks() && !standing.equals(before)) || standing.rows() != before.rows()) {
-            onChange.run();
+            changed();
         }
     }
 
@@ -261,13 +268,7 @@ public class GroupGuard extends Authority {
         super.sees(nodes, silent, members);
         peers.keySet().retainAll(members);
         allHeard = peers.keySet().containsAll(silent);
-        sees(members);
-    }
-
-    private void sees(Set<String> members) {
-        if (trust.losesMember(members)) {
-            onChange.run();
-        }
+        trust.sees(members);
     }
 
     public synchronized ListChanges.Members members() {
@@ -314,19 +315,19 @@ public class GroupGuard extends Authority {
         outsideMillis = time.millis();
         peers.clear();
         allHeard = false;
-        trust.doubt();
+        trust.invalidate();
     }
 
     // ---- the records
 
     @Override
     public boolean isAdmitted() {
-        return admitted;
+        return trust.isAdmitted();
     }
 
     @Override
     public boolean isHindered() {
-        return comparisonProblem != null || aloneWithoutDatabase;
+        return trust.problem() != null || aloneWithoutDatabase;
     }
 
     /** While only this node lacks the database, the others start and coordinate the children. Returns whether that is news. */
@@ -336,56 +337,9 @@ public class GroupGuard extends Authority {
         return news;
     }
 
-    /** Why the last comparison with the store has failed; null when it has not. */
-    @Nullable
-    String comparisonProblem() {
-        return comparisonProblem;
-    }
-
-    void comparisonEnded(@Nullable String problem) {
-        comparisonProblem = problem;
-    }
-
-    public synchronized long doubts() {
-        return trust.doubts();
-    }
-
-    synchronized void invalidateMap() {
-        trust.doubt();
-    }
-
-    /** Begins a comparison with the store if one is needed and possible. The result ends it. */
-    synchronized @Nullable Consumer<Set<String>> beginComparison(Set<String> members) {
-        sees(members);
-        if (trust.holds() || !standing().isListed() || !missing().isEmpty()) {
-            return null;
-        }
-        long doubts = trust.doubts();
-        return now -> compared(doubts, now);
-    }
-
-    private synchronized void compared(long doubts, Set<String> members) {
-        sees(members);
-        trust.compared(doubts);
-        if (trust.holds() && standing().isListed()) {
-            admitted = true;
-        }
-    }
-
     @Override
-    public synchronized BooleanSupplier beginRead(Supplier<Set<String>> members) {
-        boolean trusted = trusts(members.get());
-        long doubts = trust.doubts();
-        return () -> {
-            synchronized (this) {
-                return trusted && trusts(members.get()) && trust.doubts() == doubts;
-            }
-        };
-    }
-
-    private boolean trusts(Set<String> members) {
-        sees(members);
-        return trust.holds();
+    public BooleanSupplier beginRead(Supplier<Set<String>> members) {
+        return trust.beginRead(members);
     }
 
     // ---- takeover
@@ -404,7 +358,7 @@ public class GroupGuard extends Authority {
     public long giveUp(Set<String> members) {
         return Math.max(
                 waitMillis(),
-                holdsRecordsAside.getAsBoolean() ? marginOf(lease().length()).toMillis() : 0);
+                leases().holdsRecordsAside() ? marginOf(lease().length()).toMillis() : 0);
     }
 
     @Override
@@ -421,7 +375,7 @@ public class GroupGuard extends Authority {
 
     @Override
     public synchronized boolean isClear(Set<String> members) {
-        return super.isClear(members) && trusts(members);
+        return super.isClear(members) && trust.holds(members);
     }
 
     /** With rows, only a node that has been outside can lose what it has taken. */
@@ -435,12 +389,12 @@ public class GroupGuard extends Authority {
     @Override
     public @Nullable String shortage() {
         NodeRole role = roles.now();
-        return role.kind() == NodeRole.Kind.ACTIVE || (!admitted && isWithActiveNode()) ? null : role.reason();
+        return role.kind() == NodeRole.Kind.ACTIVE || (!isAdmitted() && isWithActiveNode()) ? null : role.reason();
     }
 
     @Override
     public void requireAccess() {
-        if (!admitted && roles.isSettled() && !isWithActiveNode()) {
+        if (!isAdmitted() && roles.isSettled() && !isWithActiveNode()) {
             throw new NodeUnavailableException(roles.now().reason());
         }
     }
@@ -453,7 +407,7 @@ public class GroupGuard extends Authority {
         }
         int missing = missing().size();
         lossesAccepted.set(true);
-        onChange.run();
+        changed();
         return missing;
     }
 

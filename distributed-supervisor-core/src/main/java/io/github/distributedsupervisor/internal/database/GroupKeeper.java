@@ -81,7 +81,7 @@ final class GroupKeeper {
         this.mark = wanted == null ? ListMark.UNWANTED : wanted.create(context, guard, this::wake);
         this.records = new RecordCheck(context, guard, () -> {
             wake();
-            parts.children().reconcile().run();
+            parts.children().reconcile();
         });
     }
 
@@ -117,14 +117,12 @@ final class GroupKeeper {
         guard.wants(false, false);
         closes = forGood;
         wake();
-        return forGood && started && parts.children().areGone().getAsBoolean()
-                ? unlisted
-                : CompletableFuture.completedFuture(false);
+        return forGood && started && parts.children().areGone() ? unlisted : CompletableFuture.completedFuture(false);
     }
 
     boolean hasResigned() {
         Standing self = guard.standing();
-        return !works && !self.isListed() && parts.children().areGone().getAsBoolean();
+        return !works && !self.isListed() && parts.children().areGone();
     }
 
     /** Any thread. */
@@ -172,10 +170,10 @@ final class GroupKeeper {
                         "other nodes reach the database and this one does not, so they get its durable children and all new ones");
             }
             context.directory().announceAnew();
-            parts.children().reconcile().run();
+            parts.children().reconcile();
         }
         if (alone && guard.holds()) {
-            parts.children().handOffDurable().run();
+            parts.children().handOffDurable();
         }
     }
 
@@ -192,7 +190,7 @@ final class GroupKeeper {
             context.directory().exchange();
         }
         if (!announced.equals(before)) {
-            parts.children().reconcile().run();
+            parts.children().reconcile();
         }
     }
 
@@ -285,13 +283,13 @@ final class GroupKeeper {
 
     private boolean mayLeave() {
         return !works
-                && parts.children().areGone().getAsBoolean()
+                && parts.children().areGone()
                 && (closes || context.upkeep().storeReport().unsaved() == 0);
     }
 
     /** The Hazelcast member has ended. Lets a standby take over as soon as the children have stopped. */
     private void resignWithoutMember(Standing self) {
-        if (parts.children().areGone().getAsBoolean() && self.proposal() == null) {
+        if (parts.children().areGone() && self.proposal() == null) {
             Set<String> others = new TreeSet<>(self.row().nodes());
             others.remove(self.id());
             propose(self, others);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.database;
 
 import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
@@ -22,13 +23,19 @@ final class GroupLeases extends LeasePolicy {
 
     private final GroupGuard guard;
     private final GroupKeeper group;
+    private final LeaseKeeper.Children children;
     private long askedMillis = Long.MIN_VALUE / 2;
     private volatile long askedTerm = Group.NONE.term();
 
     GroupLeases(Parts parts, GroupGuard guard) {
         super(parts);
         this.guard = guard;
+        this.children = parts.children();
         this.group = new GroupKeeper(parts, guard);
+    }
+
+    boolean childrenAreStopped() {
+        return children.areStopped();
     }
 
     /** No child may be claimed then, because its last checkpoint may be among them. Any thread. */

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps outdated records out of the decisions of this node. Compares all records with the store whenever {@link
- * RecordTrust} asks for it. Old records must not outlive their tombstones, or a merge would bring children back. So a
+ * MapTrust} asks for it. Old records must not outlive their tombstones, or a merge would bring children back. So a
  * standby clears its map. A listed node that cannot find out whether it was dropped may have the only copy of a change,
  * so it sets the records aside until it knows.
  */
@@ -98,7 +98,7 @@ final class RecordCheck {
             guard.setup.records().lookForReleased(self.row());
         }
         Consumer<Set<String>> compared =
-                guard.beginComparison(context.directory().members());
+                guard.trust.beginComparison(context.directory().members());
         if (compared != null) {
             run(() -> compare(compared));
         } else if (isTooOld()) {
@@ -124,7 +124,7 @@ final class RecordCheck {
                 LOG.info("{} records of children restored from the store", copied);
             }
             failures = 0;
-            guard.comparisonEnded(null);
+            guard.trust.comparisonEnded(null);
             compared.accept(context.directory().members());
             return true;
         } catch (InterruptedException e) {
@@ -132,7 +132,7 @@ final class RecordCheck {
         } catch (Exception e) {
             // a single failure of the map only means that another member was lost
             if (e instanceof RecordStoreException || ++failures >= MOST_FAILURES) {
-                guard.comparisonEnded(LogText.explain(e));
+                guard.trust.comparisonEnded(LogText.explain(e));
             }
             LOG.debug("cannot compare the records with the store", e);
             return false;
@@ -170,7 +170,7 @@ final class RecordCheck {
 
     private boolean setAside() throws Exception {
         long resignations = guard.resignations();
-        guard.invalidateMap();
+        guard.trust.invalidate();
         guard.setup.records().takeOut(ownPartitionsFirst(), record -> aside.add(new Aside(record, resignations)));
         mapIsSetAside = true;
         return true;
@@ -185,7 +185,7 @@ final class RecordCheck {
             }
             aside.remove();
         }
-        guard.invalidateMap();
+        guard.trust.invalidate();
         return true;
     }
 
@@ -205,7 +205,7 @@ final class RecordCheck {
 
     private boolean clear() {
         guard.setup.records().clearMap();
-        guard.invalidateMap();
+        guard.trust.invalidate();
         mapIsRecent();
         return true;
     }

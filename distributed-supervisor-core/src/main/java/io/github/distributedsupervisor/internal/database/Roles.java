@@ -120,7 +120,7 @@ final class Roles {
         if (guard.lease().isOver()) {
             return role(NodeRole.Kind.CUT_OFF, self, null, "runs no children now: " + whyCutOff());
         }
-        String problem = guard.comparisonProblem();
+        String problem = guard.trust.problem();
         if (problem != null) {
             return role(
                     NodeRole.Kind.WAITING,
@@ -160,7 +160,7 @@ final class Roles {
     private NodeRole standby(Standing self) {
         Watched watch = watched;
         if (self.isListed()) {
-            String problem = guard.comparisonProblem();
+            String problem = guard.trust.problem();
             return standby(
                     self,
                     null,

@@ -76,12 +76,16 @@ public final class DeclarationWatch {
     /** Null before this node has joined and after it has left. */
     private volatile @Nullable Own own;
 
-    private volatile Function<ChildRequest.Update, CompletableFuture<NodeReply>> coordinators =
-            request -> CompletableFuture.completedFuture(NodeReply.RETRY);
+    private final Function<ChildRequest.Update, CompletableFuture<NodeReply>> coordinators;
 
     private record Own(Declarations declarations, NodeReply reply) {}
 
-    public DeclarationWatch(NodeContext context, ChildTypes types, BiPredicate<byte[], byte[]> sameArguments) {
+    public DeclarationWatch(
+            NodeContext context,
+            ChildTypes types,
+            BiPredicate<byte[], byte[]> sameArguments,
+            Function<ChildRequest.Update, CompletableFuture<NodeReply>> coordinators) {
+        this.coordinators = coordinators;
         this.context = context;
         this.types = types;
         this.sameArguments = sameArguments;
@@ -91,10 +95,6 @@ public final class DeclarationWatch {
     }
 
     // ---- any thread
-
-    public void sendsUpdatesBy(Function<ChildRequest.Update, CompletableFuture<NodeReply>> sender) {
-        coordinators = sender;
-    }
 
     /** Takes part with the current declarations of this node. */
     public void begin() {

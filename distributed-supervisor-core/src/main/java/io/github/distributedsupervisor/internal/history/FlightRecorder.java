@@ -46,12 +46,12 @@ public final class FlightRecorder implements SupervisorListener {
     private final Time time;
     private final Threads threads;
     private final Timer timer;
+    private final Predicate<String> recordsNode;
     private final List<EventRing> groups = new ArrayList<>();
     private final EventRing latest;
     private final RecentRuns runs = new RecentRuns();
     private final AtomicBoolean writesSoon = new AtomicBoolean();
     private volatile @Nullable Loss loss;
-    private volatile Predicate<String> recordsNode = id -> false;
 
     /** The last loss of another node. */
     private record Loss(String node, long heardMillis, long atMillis) {}
@@ -59,6 +59,7 @@ public final class FlightRecorder implements SupervisorListener {
     /**
      * @param size how many events of children the cluster keeps
      * @param node the name of this node
+     * @param recordsNode whether this node is the one that records when the node with the given id leaves
      */
     public FlightRecorder(
             HazelcastInstance hazelcast,
@@ -67,8 +68,10 @@ public final class FlightRecorder implements SupervisorListener {
             int backupCount,
             String node,
             Time time,
-            Threads threads) {
+            Threads threads,
+            Predicate<String> recordsNode) {
         this.node = node;
+        this.recordsNode = recordsNode;
         this.time = time;
         this.threads = threads;
         this.timer = threads.timer();
@@ -93,15 +96,6 @@ public final class FlightRecorder implements SupervisorListener {
             config.addRingBufferConfig(
                     new RingbufferConfig(name).setCapacity(capacity).setBackupCount(backups));
         }
-    }
-
-    /**
-     * Chooses one node that records when another node leaves.
-     *
-     * @param newRecordsNode returns whether this node does this for the node with the given id
-     */
-    public void recordsNodesWhere(Predicate<String> newRecordsNode) {
-        this.recordsNode = newRecordsNode;
     }
 
     // ---- incoming events

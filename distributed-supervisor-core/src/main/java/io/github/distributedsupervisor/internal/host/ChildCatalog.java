@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,29 +25,17 @@ public final class ChildCatalog {
 
     private final ChildIndex hosted = new ChildIndex();
     private final ChildIndex elsewhere = new ChildIndex();
-    private volatile Predicate<String> coordinatedHere = name -> false;
-
-    private volatile Consumer<String> onRest = name -> {};
+    private final HostParts.Node node;
     /** Counts and lists the sleeping children that the nodes do not. */
     private final Supplier<SleepingChildren> sleeping;
 
-    ChildCatalog(Supplier<SleepingChildren> sleeping) {
+    ChildCatalog(HostParts.Node node, Supplier<SleepingChildren> sleeping) {
+        this.node = node;
         this.sleeping = sleeping;
     }
 
     private boolean isListed(ChildRecord record) {
         return !sleeping.get().includes(record);
-    }
-
-    /**
-     * Connects the catalog with the coordinator.
-     *
-     * @param newCoordinatedHere tells whether this node coordinates a name
-     * @param newOnRest gets such a name when its child has left this node without moving, so that a pass checks it
-     */
-    public void coordinatedHere(Predicate<String> newCoordinatedHere, Consumer<String> newOnRest) {
-        this.onRest = newOnRest;
-        this.coordinatedHere = newCoordinatedHere;
     }
 
     /** Adds a child of this node, or updates its entry. */
@@ -63,9 +50,9 @@ public final class ChildCatalog {
         boolean rests = record.phase() == Phase.QUARANTINED || record.phase() == Phase.PASSIVE;
         if (rests
                 && isListed(record)
-                && coordinatedHere.test(record.name())) { // otherwise its coordinator adds it at the next sweep
+                && node.coordinates(record.name())) { // otherwise its coordinator adds it at the next sweep
             elsewhere.note(record.name(), entry(record, ChildDescriptions.statusOf(record)));
-            onRest.accept(record.name());
+            node.rests(record.name());
         }
     }
 

@@ -64,7 +64,7 @@ public class ChildHost implements Host, ProcessOwner {
         Settings settings = parts.settings();
         this.parts = parts;
         this.records = parts.records();
-        this.children = new HostedChildren(new ChildCatalog(records::sleeping));
+        this.children = new HostedChildren(new ChildCatalog(parts.node(), records::sleeping));
         this.time = parts.time();
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());

@@ -48,6 +48,12 @@ public record HostParts(
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 
+        /** Whether this node is the coordinator of a name. */
+        boolean coordinates(String name);
+
+        /** The child of such a name has left this node without moving, so a pass should check it. */
+        void rests(String name);
+
         /** Whether a child acts only in its runs, and begins one only when its row says so. */
         boolean announcesRuns(ChildRecord record);
     }

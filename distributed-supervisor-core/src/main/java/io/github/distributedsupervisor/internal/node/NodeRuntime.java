@@ -3,34 +3,20 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
-import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
-import io.github.distributedsupervisor.internal.codec.DefaultCodec;
-import io.github.distributedsupervisor.internal.codec.ValueRules;
-import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
-import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
-import io.github.distributedsupervisor.internal.declarations.SameArguments;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
-import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.operations.AuditReport;
-import io.github.distributedsupervisor.operations.NodeReport;
-import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,11 +57,11 @@ final class NodeRuntime implements LocalNode {
     private final EventDispatcher events;
     private final Settings settings;
     private final ChildHost host;
-    final NodeParts node;
-    final HostList hostList;
-    final DeclarationWatch declarations;
+    private final NodeParts node;
+    private final HostList hostList;
+
     private final Executor changes;
-    private final @Nullable RecordConversion conversion;
+
     private final AtomicBoolean joined = new AtomicBoolean();
     private final AtomicBoolean closed;
     private volatile @Nullable HazelcastEvents hazelcastEvents;
@@ -89,75 +74,26 @@ final class NodeRuntime implements LocalNode {
     private final AtomicBoolean shutdownBegun = new AtomicBoolean();
 
     /** @param closed set when the node is closed */
-    NodeRuntime(NodeContext context, ChildHost host, ChildTypes types, EventDispatcher events, AtomicBoolean closed) {
-        this.context = context;
-        this.closed = closed;
+    NodeRuntime(NodeParts node, HostList hostList, EventDispatcher events, AtomicBoolean closed) {
+        this.node = node;
+        this.context = node.context();
         this.directory = context.directory();
-        this.events = events;
         this.settings = context.settings();
-        this.host = host;
-        this.hostList = new HostList(settings.nodes(), directory);
-        this.node = new NodeParts(context, host, types, this::drainAsAsked, this::undrainAsAsked);
+        this.host = node.host();
+        this.hostList = hostList;
+        this.events = events;
+        this.closed = closed;
         this.changes = context.threads().ownThread("leave");
-        if (types.codec() instanceof DefaultCodec codec) {
-            codec.follow(ValueRules.ofNode(settings, context.time(), events));
-            codec.writesNewestWhen(directory::allReadNewestFormat);
-            this.conversion = new RecordConversion(context, host, codec);
-
-        } else {
-            this.conversion = null;
-        }
-        this.declarations = new DeclarationWatch(context, types, new SameArguments(types.codec()));
-        node.loop.showsRecordsTo(this::see);
-        node.onSleeping = this::seeSleeping;
-        node.loop.atEachSweep(declarations::sweep);
-        node.queries.answersAboutDeclarationsBy(declarations::answer);
     }
 
     /** From now on the node can communicate with the others, but takes no children. */
     void attach() {
-        await(node.attach(), JOIN_MILLIS);
-    }
-
-    private void see(Set<String> compared, List<ChildRecord> coordinated, List<ChildRecord> hosted) {
-        if (conversion != null) {
-            conversion.see(compared, coordinated, hosted);
-        }
-        declarations.see(Stream.concat(coordinated.stream(), hosted.stream()).toList());
-    }
-
-    private boolean seeSleeping(List<ChildRecord> records) {
-        if (conversion != null) {
-            conversion.see(Set.of(), records, List.of());
-        }
-        return declarations.seeSleeping(records);
+        await(node.announce(), JOIN_MILLIS);
     }
 
     @Override
     public boolean hasJoined() {
         return joined.get();
-    }
-
-    @Override
-    public int unconvertedRecords() {
-        return conversion == null ? 0 : conversion.left();
-    }
-
-    /** The thread that renews the lease. */
-    Executor leaseThread() {
-        return node.leaseThread;
-    }
-
-    /** Answers a request that this node sends to itself. */
-    @Override
-    public void control(NodeRequest request, Consumer<NodeReply> replyTo) {
-        node.requests.control(request, replyTo);
-    }
-
-    /** Whether this node runs the child, and no other node can have taken it over. */
-    @Override
-    public boolean runs(String child) {
-        return context.leases().holds() && host.hosts(child);
     }
 
     /** Lets this node take part. It takes children, unless the settings exclude it. */
@@ -169,12 +105,12 @@ final class NodeRuntime implements LocalNode {
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
             if (!settings.eventsSuppressed()) {
-                hazelcastEvents = new HazelcastEvents(context, node.lost, node.checks::look);
+                hazelcastEvents = new HazelcastEvents(context, node.lost(), node.checks()::look);
             }
             boolean takesChildren = hostList.includesThisNode();
             hostList.report();
-            declarations.begin();
-            node.merge.listen(context.hazelcast());
+            node.declarations().begin();
+            node.merge().listen(context.hazelcast());
             await(
                     node.join(takesChildren),
                     JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
@@ -186,7 +122,7 @@ final class NodeRuntime implements LocalNode {
                         "this node runs no children yet: {}",
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
-            await(node.restored.first(), RESTORE_MILLIS);
+            await(node.restored().first(), RESTORE_MILLIS);
         }
     }
 
@@ -235,17 +171,17 @@ final class NodeRuntime implements LocalNode {
         if (first) {
             await(directory.announceTermination("drain", statuses()), TERMINATION_MILLIS);
         }
-        CompletableFuture<Boolean> begun = node.drain.beginWhileServing(settings.drainTimeout());
+        CompletableFuture<Boolean> begun = node.drain().beginWhileServing(settings.drainTimeout());
         await(begun, settings.drainTimeout().toMillis() + FAREWELL_MILLIS);
         if (begun.getNow(false)) {
             drained = true;
-            earlyDrain = node.drain
+            earlyDrain = node.drain()
                     .runWhileServing()
                     .whenCompleteAsync(
                             (empty, failure) -> {
-                                declarations.end();
+                                node.declarations().end();
                                 if (hasLeft()) {
-                                    node.keeper.policy.retire(false);
+                                    node.keeper().policy.retire(false);
                                 }
                             },
                             Runnable::run);
@@ -258,17 +194,12 @@ final class NodeRuntime implements LocalNode {
         return drained && directory.state() == NodeState.ABSENT;
     }
 
-    /** Adds an action that runs at each sweep, and must not block. */
-    void atEachSweep(Runnable action) {
-        node.loop.atEachSweep(action);
-    }
-
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
     @Override
     public synchronized boolean drain(Duration timeout) {
         boolean emptied = leave(timeout, true, "drain");
-        declarations.end();
-        node.keeper.policy.retire(false);
+        node.declarations().end();
+        node.keeper().policy.retire(false);
         return emptied;
     }
 
@@ -279,7 +210,7 @@ final class NodeRuntime implements LocalNode {
     private synchronized void rest() {
         if (joined.get() && !drained) {
             Duration timeout = settings.drainTimeout();
-            handOffChildren(timeout, "drain", () -> node.drain.rest(timeout));
+            handOffChildren(timeout, "drain", () -> node.drain().rest(timeout));
             NodeState state = directory.state(); // it is ready again when no other node could take its children
             drained = state != NodeState.READY && state != NodeState.HANGING;
         }
@@ -287,7 +218,7 @@ final class NodeRuntime implements LocalNode {
 
     private synchronized void undrain() {
         if (isResting() && !closed.get()) {
-            await(node.drain.takeAgain(), JOIN_MILLIS);
+            await(node.drain().takeAgain(), JOIN_MILLIS);
             drained = false;
         }
     }
@@ -297,7 +228,7 @@ final class NodeRuntime implements LocalNode {
     }
 
     /** Handles a request of another node to let this one take children again. */
-    private void undrainAsAsked(Consumer<NodeReply> replyTo) {
+    void undrainAsAsked(Consumer<NodeReply> replyTo) {
         if (!isResting() || shutdownBegun.get()) {
             replyTo.accept(NodeReply.declined(
                     drained
@@ -310,7 +241,7 @@ final class NodeRuntime implements LocalNode {
     }
 
     /** Handles a request of another node to drain this one. */
-    private void drainAsAsked(Consumer<NodeReply> replyTo) {
+    void drainAsAsked(Consumer<NodeReply> replyTo) {
         if (isAlone() && !drained) {
             replyTo.accept(NodeReply.declined("no other node could take its children"));
             return;
@@ -334,15 +265,6 @@ final class NodeRuntime implements LocalNode {
         });
     }
 
-    /** Stops counting the missing nodes, because they will not come back. Returns how many there were. */
-    @Override
-    public int acceptLostNodes() {
-        int lost = context.status().acceptLosses();
-        LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
-        directory.exchange();
-        return lost;
-    }
-
     /** Drains this node after a fatal error of the JVM, unless no other node could take its children. */
     void withdraw(VirtualMachineError error) {
         boolean alone = isAlone();
@@ -357,45 +279,25 @@ final class NodeRuntime implements LocalNode {
         }
     }
 
-    /** Describes this node for operators. */
     @Override
-    public NodeReport report() {
-        return node.queries.report(drained, context.upkeep().storeReport());
-    }
-
-    @Override
-    public Optional<NodeRole> role() {
-        return context.status().role();
-    }
-
-    @Override
-    public LeaseKeeper keeper() {
-        return node.keeper;
-    }
-
-    /** Counts the inconsistencies that lasted for several sweeps. */
-    @Override
-    public AuditReport audit() {
-        return new AuditReport(
-                node.auditor.count(Audit.Finding.MISSING),
-                node.auditor.count(Audit.Finding.DUPLICATE),
-                node.auditor.count(Audit.Finding.ORPHAN));
+    public boolean isDrained() {
+        return drained;
     }
 
     private boolean leave(Duration timeout, boolean withPartitions, String reason) {
         CompletableFuture<Boolean> early = earlyDrain;
         if (early != null) {
             earlyDrain = null;
-            node.drain.endServing(timeout);
+            node.drain().endServing(timeout);
             awaitEnd(early, timeout);
         }
         if (isResting()) {
-            await(node.drain.leave(), FAREWELL_MILLIS);
+            await(node.drain().leave(), FAREWELL_MILLIS);
         }
         if (!joined.get() || drained) {
             return host.count() == 0;
         }
-        return handOffChildren(timeout, reason, () -> node.drain.run(timeout, withPartitions));
+        return handOffChildren(timeout, reason, () -> node.drain().run(timeout, withPartitions));
     }
 
     private boolean handOffChildren(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
@@ -416,7 +318,7 @@ final class NodeRuntime implements LocalNode {
     private boolean awaitEnd(CompletableFuture<Boolean> emptied, Duration timeout) {
         await(emptied, 2 * timeout.toMillis() + FAREWELL_MILLIS);
         if (!emptied.isDone()) {
-            node.drain.stopAll(); // the wait was interrupted
+            node.drain().stopAll(); // the wait was interrupted
         }
         saveRest();
         return !emptied.isCompletedExceptionally() && emptied.getNow(false);
@@ -471,17 +373,17 @@ final class NodeRuntime implements LocalNode {
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(
                 () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
-        await(node.keeper.policy.retire(true), settings.lease().toMillis());
+        await(node.keeper().policy.retire(true), settings.lease().toMillis());
         closed.set(true);
         HazelcastEvents listening = hazelcastEvents;
         if (listening != null) {
             listening.close();
         }
         try {
-            node.keeper.close();
+            node.keeper().close();
             if (joined.get()) {
-                node.loop.close();
-                node.merge.close(context.hazelcast());
+                node.loop().close();
+                node.merge().close(context.hazelcast());
             }
             context.transport().detach();
             events.close();
@@ -489,10 +391,5 @@ final class NodeRuntime implements LocalNode {
             Thread.currentThread().interrupt();
         }
         return true;
-    }
-
-    @Override
-    public DeclarationWatch declarations() {
-        return declarations;
     }
 }

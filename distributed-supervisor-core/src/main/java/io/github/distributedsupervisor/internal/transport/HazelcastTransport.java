@@ -61,12 +61,22 @@ public final class HazelcastTransport implements Transport {
     private final int partitionCount;
     private final Set<UUID> foreign = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Outbox> outboxes = new ConcurrentHashMap<>();
-    private volatile @Nullable Batching batching;
-    private volatile @Nullable Streams streams;
+    private final @Nullable Batching batching;
 
-    private record Batching(Predicate<String> readsBatches, Timer timer) {}
+    /**
+     * Sends batches to the nodes that have announced that they read them. The first batch may overtake single messages;
+     * the mailbox then refuses what comes too early, and its channel sends that again.
+     */
+    public record Batching(Predicate<String> readsBatches, Timer timer) {}
 
-    public HazelcastTransport(HazelcastInstance hazelcast, String supervisor, MessageCodec codec, SizeLimits limits) {
+    /** @param batching null to send each message alone */
+    public HazelcastTransport(
+            HazelcastInstance hazelcast,
+            String supervisor,
+            MessageCodec codec,
+            SizeLimits limits,
+            @Nullable Batching batching) {
+        this.batching = batching;
         this.nodeEngine = Util.getNodeEngine(hazelcast);
         this.service = nodeEngine.getService(MessagingService.NAME);
         this.supervisor = supervisor;
@@ -75,26 +85,14 @@ public final class HazelcastTransport implements Transport {
         this.partitionCount = nodeEngine.getPartitionService().getPartitionCount();
     }
 
-    /**
-     * Sends batches to the nodes that have announced that they read them. The first batch may overtake single messages;
-     * the mailbox then refuses what comes too early, and its channel sends that again.
-     */
-    public void sendsBatchesTo(Predicate<String> readsBatches, Timer timer) {
-        batching = new Batching(readsBatches, timer);
-    }
-
-    /** Lets the streams see each message before the receiver does. Call this before {@link #attach}. */
-    public void receivesThrough(Streams newStreams) {
-        streams = newStreams;
-    }
-
     @Override
     public void attach(Receiver receiver) {
-        Streams first = streams;
-        service.attach(supervisor, first == null ? receiver : new ThroughStreams(first, receiver), codec, limits);
+
+        service.attach(supervisor, receiver, codec, limits);
     }
 
-    private record ThroughStreams(Streams streams, Receiver next) implements Receiver {
+    /** Lets the streams see each message before the receiver does. */
+    public record ThroughStreams(Streams streams, Receiver next) implements Receiver {
         @Override
         public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
             streams.receive(envelope, replyTo, next::deliver);

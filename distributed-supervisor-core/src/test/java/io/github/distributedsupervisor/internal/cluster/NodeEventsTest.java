@@ -19,7 +19,7 @@ class NodeEventsTest {
 
     private final List<String> told = Collections.synchronizedList(new ArrayList<>());
     private final EventDispatcher dispatcher = new EventDispatcher(List.of(new Telling()), Thread::new);
-    private final NodeEvents events = new NodeEvents(dispatcher, NodeMonitoring.EVERY_NODE, null);
+    private final NodeEvents events = new NodeEvents(dispatcher, NodeMonitoring.EVERY_NODE, null, List.of());
 
     private final class Telling implements SupervisorListener {
         @Override

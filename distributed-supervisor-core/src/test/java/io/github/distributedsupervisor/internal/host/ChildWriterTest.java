@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.QuietOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.node.BackLinks;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -62,7 +64,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
                 new ChildWriter.Services(
                         this,
                         new Confirmations(this, () -> CompletableFuture.completedFuture(null), timer, false),
-                        new ChildCatalog(this::sleeping),
+                        new ChildCatalog(new BackLinks(Set.of()), this::sleeping),
                         timer.on(control::add),
                         Time.SYSTEM,
                         this));

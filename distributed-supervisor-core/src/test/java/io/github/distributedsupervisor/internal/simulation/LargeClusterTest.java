@@ -230,7 +230,7 @@ class LargeClusterTest {
         start(LARGE);
         SimulatedNode changing = nodes.get(1);
 
-        changing.directory().countsChildrenBy(() -> 7);
+        changing.pretendedChildren = 7;
         simulation.runFor(Simulation.SWEEP + 100);
 
         assertThat(nodes.get(2).directory().view().facts().get(changing.id()).children())

@@ -74,7 +74,7 @@ class LeaseRequestTest {
 
         second.directory().become(NodeState.READY);
         second.hazelcast().membersChanged(Set.of(second.id()), 3);
-        second.parts().keeper.start(true);
+        second.parts().keeper().start(true);
         simulation.runUntil(simulation.now() + 1_000);
 
         assertThat(second.guard().needed()).isEqualTo(2);
@@ -110,7 +110,7 @@ class LeaseRequestTest {
 
         int millis = 60;
         for (int i = 0; i < millis; i++) {
-            node.parts().keeper.confirmation();
+            node.parts().keeper().confirmation();
             simulation.runUntil(simulation.now() + 1);
         }
 
@@ -129,7 +129,7 @@ class LeaseRequestTest {
         AtomicReference<String> record = new AtomicReference<>("outdated");
 
         CompletableFuture<String> read =
-                node.parts().keeper.confirmedRead(() -> CompletableFuture.completedFuture(record.get()));
+                node.parts().keeper().confirmedRead(() -> CompletableFuture.completedFuture(record.get()));
         record.set("merged");
         simulation.network.heal();
         simulation.runUntil(simulation.now() + 5_000);

@@ -279,7 +279,7 @@ final class SimulatedClients {
             return;
         }
         CompletableFuture<@Nullable ChildRecord> confirmed =
-                asker.parts().keeper.confirmedRead(() -> asker.records().read(name));
+                asker.parts().keeper().confirmedRead(() -> asker.records().read(name));
         confirmed.whenCompleteAsync(
                 (record, failure) -> {
                     if (failure != null) {

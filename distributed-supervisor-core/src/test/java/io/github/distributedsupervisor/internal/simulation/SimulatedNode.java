@@ -13,7 +13,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
-import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.coordinator.TakenNames;
 import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.database.GroupSetup;
@@ -22,7 +21,9 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.node.BackLinks;
 import io.github.distributedsupervisor.internal.node.NodeParts;
+import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -30,7 +31,6 @@ import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.RegistryModel;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.memory.StoreSync;
 import io.github.distributedsupervisor.internal.records.migration.SwitchedRecords;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
@@ -47,7 +47,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -117,6 +116,7 @@ final class SimulatedNode {
     private final Records records;
     private final NodeDirectory directory;
     private final WeakHost host;
+    final BackLinks links = new WeakLinks();
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
     private String id;
@@ -134,6 +134,9 @@ final class SimulatedNode {
     private long clockSetAt;
     private long pauses;
     private boolean merging;
+    /** Is added to the number of children that it announces. */
+    int pretendedChildren;
+
     private boolean leaseWasOver;
     private long leasesLost;
     /** When this node noticed that it had no lease, or continued after a pause. */
@@ -183,9 +186,10 @@ final class SimulatedNode {
                         hazelcast.instance(),
                         new NodeIdentity(process(), Map.of("lease", lease.toString())),
                         transport,
-                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null),
+                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(links)),
                         PlacementStrategy.partitionOwner(),
                         guard,
+                        links,
                         TYPES.known()),
                 time,
                 simulation);
@@ -194,57 +198,54 @@ final class SimulatedNode {
                         records,
                         transport::control,
                         (record, mailbox) -> new SimulatedProcess(record, this, simulation),
-                        new ForHost(),
+                        links,
                         NOBODY_LISTENS,
                         threads,
                         time,
                         settings),
                 simulation);
-        this.parts =
-                new NodeParts(
-                        new NodeContext(
-                                hazelcast.instance(), directory, records, transport, threads, guard, time, settings),
-                        host,
-                        TYPES,
+        NodeContext context =
+                new NodeContext(hazelcast.instance(), directory, records, transport, threads, guard, time, settings);
+        this.parts = SupervisorAssembly.coordinate(
+                context,
+                host,
+                TYPES,
+                takenNames(context),
+                links,
+                new SupervisorAssembly.Surroundings(
                         reply -> {},
-                        reply -> {}) {
+                        reply -> {},
+                        update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
+                        () -> {}));
+    }
+
+    private TakenNames takenNames(NodeContext context) {
+        return simulation.uses(Mitigation.TAKEN_NAMES)
+                ? SupervisorAssembly.takenNames(context)
+                : new TakenNames(0, directory.partitions()::partitionOf, () -> true) {
                     @Override
-                    protected TakenNames takenNames(Settings all, PartitionTable partitions) {
-                        return simulation.uses(Mitigation.TAKEN_NAMES)
-                                ? super.takenNames(all, partitions)
-                                : new TakenNames(0, partitions::partitionOf, () -> true) {
-                                    @Override
-                                    protected boolean isTaken(String name, long nowMillis) {
-                                        return false;
-                                    }
-                                };
+                    protected boolean isTaken(String name, long nowMillis) {
+                        return false;
                     }
                 };
     }
 
-    /** The simulation has no declarations and no unreadable states. */
-    private final class ForHost implements HostParts.Node {
+    private final class WeakLinks extends BackLinks {
+
+        WeakLinks() {
+            super(Set.of());
+        }
+
+        @Override
+        public int children() {
+            return super.children() + pretendedChildren;
+        }
 
         @Override
         public CompletableFuture<@Nullable Void> confirmation() {
             return simulation.uses(Mitigation.CONFIRMATION) && simulation.uses(Mitigation.AGREED_CHECKPOINT)
-                    ? parts.keeper.confirmation()
+                    ? super.confirmation()
                     : CompletableFuture.completedFuture(null);
-        }
-
-        @Override
-        public @Nullable CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record) {
-            return null;
-        }
-
-        @Override
-        public @Nullable String nextReaderOf(ChildRecord record) {
-            return null;
-        }
-
-        @Override
-        public void replacedHasLeft(String name) {
-            parts.checks.names(List.of(name), 0);
         }
 
         @Override
@@ -509,7 +510,8 @@ final class SimulatedNode {
         }
         beginWithoutSupervisor(members, owners, version);
         if (!foreign) {
-            parts.attach().whenCompleteAsync((known, failure) -> parts.join(true), threads.control());
+            transport.attach(parts.requests());
+            parts.announce().whenCompleteAsync((known, failure) -> parts.join(true), threads.control());
         }
     }
 
@@ -524,13 +526,13 @@ final class SimulatedNode {
         }
         simulation.trace(id, "LEAVES");
         leaving = true;
-        parts.drain
+        parts.drain()
                 .run(DRAIN, true)
                 .whenCompleteAsync(
                         (empty, failure) -> {
                             simulation.trace(id, "LEFT");
                             drained = Boolean.TRUE.equals(empty);
-                            parts.keeper.policy.retire(false);
+                            parts.keeper().policy.retire(false);
                             after(simulation.chance(30) ? simulation.between(0, 3_000) : 0, this::close);
                         },
                         threads.control());
@@ -542,7 +544,7 @@ final class SimulatedNode {
             end.run();
         } else {
             threads.timer()
-                    .within(lease.toMillis(), parts.keeper.policy.retire(true))
+                    .within(lease.toMillis(), parts.keeper().policy.retire(true))
                     .thenRunAsync(end, Runnable::run);
         }
     }
@@ -550,13 +552,13 @@ final class SimulatedNode {
     /** Moves all children away, as an operator can request, and takes children again later. */
     void rest() {
         simulation.trace(id, "RESTS");
-        parts.drain
+        parts.drain()
                 .rest(DRAIN)
                 .whenCompleteAsync(
                         (empty, failure) -> after(simulation.between(0, 4_000), () -> {
                             if (!leaving) { // like NodeRuntime.undrain
                                 simulation.trace(id, "TAKES CHILDREN AGAIN");
-                                parts.drain.takeAgain();
+                                parts.drain().takeAgain();
                             }
                         }),
                         threads.control());
@@ -621,13 +623,13 @@ final class SimulatedNode {
     /** Called when members or partition owners have changed. */
     void onEvent() {
         if (getsEvents()) {
-            parts.checks.look();
+            parts.checks().look();
         }
     }
 
     void onRemoved(String member) {
         if (getsEvents()) {
-            parts.lost.removed(member);
+            parts.lost().removed(member);
         }
     }
 
@@ -645,10 +647,10 @@ final class SimulatedNode {
     void merging(Runnable then) {
         merging = true;
         if (simulation.uses(Mitigation.NO_LEASE_IN_A_MERGE)) {
-            parts.merge.suspend();
+            parts.merge().suspend();
         }
         if (simulation.uses(Mitigation.STOP_AT_MERGING)) {
-            parts.merge.stopChildren().whenCompleteAsync((done, failure) -> then.run(), threads.control());
+            parts.merge().stopChildren().whenCompleteAsync((done, failure) -> then.run(), threads.control());
         } else {
             then.run();
         }
@@ -663,7 +665,7 @@ final class SimulatedNode {
     void merged() {
         merging = false;
         if (!foreign) {
-            parts.merge.goOn();
+            parts.merge().goOn();
         }
     }
 

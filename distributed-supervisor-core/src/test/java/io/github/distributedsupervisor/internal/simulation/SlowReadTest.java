@@ -47,7 +47,7 @@ class SlowReadTest {
         SimulatedThreads threads = beginSlowRead();
         int before = threads.reads();
 
-        simulation.nodes().get(0).parts().checks.all(); // work for another pass
+        simulation.nodes().get(0).parts().checks().all(); // work for another pass
         threads.reconcile().stall(20_000);
         simulation.runFor(20_100);
 
@@ -71,7 +71,7 @@ class SlowReadTest {
     private SimulatedThreads beginSlowRead() {
         SimulatedNode node = simulation.nodes().get(0);
         node.threads().slowDownReads(Simulation.SWEEP - 100);
-        node.parts().checks.all();
+        node.parts().checks().all();
         simulation.runFor(50);
         return node.threads();
     }
@@ -80,17 +80,17 @@ class SlowReadTest {
     void formerCoordinatorMovesNoChild() {
         SimulatedNode owner = simulation.grid.only().owner(Simulation.partitionOf(NAME));
         new SimulatedClients(simulation).start(NAME, Restart.PERMANENT);
-        owner.parts().drain.rest(Duration.ofSeconds(20));
+        owner.parts().drain().rest(Duration.ofSeconds(20));
         simulation.runFor(5_000);
         String host = simulation.grid.record(NAME).host();
         assertThat(host).isNotEqualTo(owner.id());
 
         for (SimulatedNode node : simulation.nodes()) {
             node.threads().slowDownReads(node == owner ? 1_000 : 100);
-            node.parts().checks.all();
+            node.parts().checks().all();
         }
         simulation.runFor(50);
-        owner.parts().drain.takeAgain();
+        owner.parts().drain().takeAgain();
 
         simulation.runFor(900);
         assertThat(simulation.grid.record(NAME).host())

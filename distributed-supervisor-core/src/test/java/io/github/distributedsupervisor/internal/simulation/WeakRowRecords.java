@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.simulation;
 
-import io.github.distributedsupervisor.internal.node.NodeForRows;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -29,7 +28,7 @@ final class WeakRowRecords extends RowRecords {
                         new Rules(simulation),
                         node.threads().store(),
                         Simulation.SWEEP,
-                        new NodeForRows(node::parts)));
+                        node.links));
         this.node = node;
         this.simulation = simulation;
         this.entries = map;

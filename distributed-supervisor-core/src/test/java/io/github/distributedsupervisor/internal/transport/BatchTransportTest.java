@@ -39,16 +39,21 @@ class BatchTransportTest {
     private final HazelcastInstance there = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
     private final String target = there.getCluster().getLocalMember().getUuid().toString();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final HazelcastTransport sender = new HazelcastTransport(here, "s", new PlainCodec(), SizeLimits.NONE);
     private final AtomicBoolean readsBatches = new AtomicBoolean(true);
+    private final HazelcastTransport sender = new HazelcastTransport(
+            here,
+            "s",
+            new PlainCodec(),
+            SizeLimits.NONE,
+            new HazelcastTransport.Batching(node -> readsBatches.get(), new Timer(timer)));
     private final List<Long> arrived = Collections.synchronizedList(new ArrayList<>());
     private final List<Consumer<Reply>> slow = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void attach() {
         assertThat(here.getCluster().getMembers()).hasSize(2);
-        sender.sendsBatchesTo(node -> readsBatches.get(), new Timer(timer));
-        new HazelcastTransport(there, "s", new PlainCodec(), new SizeLimits(100, 100)).attach(new Receiver() {
+
+        new HazelcastTransport(there, "s", new PlainCodec(), new SizeLimits(100, 100), null).attach(new Receiver() {
             @Override
             public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
                 if (envelope.name().equals("slow")) {

@@ -56,7 +56,7 @@ class OtherVersionsTest {
         here = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
         there = Hazelcast.newHazelcastInstance(TestCluster.config(cluster));
         assertThat(here.getCluster().getMembers()).hasSize(2);
-        new HazelcastTransport(there, "s", new PlainCodec(), SizeLimits.NONE).attach(new Receiver() {
+        new HazelcastTransport(there, "s", new PlainCodec(), SizeLimits.NONE, null).attach(new Receiver() {
             @Override
             public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
                 replyTo.accept(Reply.Accepted.INSTANCE);

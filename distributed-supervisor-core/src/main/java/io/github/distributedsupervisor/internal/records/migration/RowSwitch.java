@@ -43,7 +43,7 @@ final class RowSwitch implements ListMark {
     private Step step = Step.IDLE;
     private CompletableFuture<?> work = CompletableFuture.completedFuture(true);
     private Group list = Group.NONE;
-    private long doubts;
+    private long invalidations;
     private @Nullable Long pausedMillis;
     private long notBeforeMillis = Long.MIN_VALUE;
     private long remindAtMillis = Long.MIN_VALUE;
@@ -62,7 +62,7 @@ final class RowSwitch implements ListMark {
         if (list.marked() || !self.isListed() || !work.isDone()) {
             return;
         }
-        if (step != Step.READY && (work.isCompletedExceptionally() || doubts != guard.doubts())) {
+        if (step != Step.READY && (work.isCompletedExceptionally() || invalidations != guard.trust.invalidations())) {
             step = Step.IDLE;
         }
         if (guard.rules.mayPrepareMark(self, guard.members().peers(), guard.waitMillis())) {
@@ -94,7 +94,7 @@ final class RowSwitch implements ListMark {
 
     private void advance() {
         if (step == Step.IDLE && (!guard.isAdmitted() || context.time().millis() >= notBeforeMillis)) {
-            doubts = guard.doubts();
+            invalidations = guard.trust.invalidations();
             begin(
                     Step.COMPARING,
                     CompletableFuture.runAsync(this::compare, context.threads().store()));

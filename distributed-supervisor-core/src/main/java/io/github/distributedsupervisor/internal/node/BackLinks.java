@@ -1,0 +1,161 @@
+package io.github.distributedsupervisor.internal.node;
+
+import io.github.distributedsupervisor.internal.cluster.MemberListener;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.decisions.Placement;
+import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
+import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.records.rows.RowNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the parts of a node that are created first, from those that are created later. They ask only after the node is
+ * attached to the transport.
+ */
+public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, MemberListener {
+
+    final Late<NodeParts> parts = new Late<>();
+    private final Set<String> announcing;
+
+    /** @param announcing the types of children that act only in their runs */
+    public BackLinks(Set<String> announcing) {
+        this.announcing = Set.copyOf(announcing);
+    }
+
+    // ---- the directory
+
+    @Override
+    public int children() {
+        return parts.get().host().count();
+    }
+
+    @Override
+    public boolean hangs() {
+        return context().threads().controlHangs() || parts.get().merge().isSlow();
+    }
+
+    @Override
+    public void changed() {
+        parts.get().checks().all();
+    }
+
+    @Override
+    public void removed(String node) {
+        parts.get().host().forgetSender(node);
+    }
+
+    /** Whether this node is the one that writes into the history that another one leaves. */
+    boolean recordsEndOf(String node) {
+        Set<String> others = context().directory().view().readyNodes();
+        others.remove(node); // it may be ready until it has left
+        return context().directory().self().equals(Placement.rendezvous(node, others));
+    }
+
+    // ---- the host
+
+    @Override
+    public CompletableFuture<@Nullable Void> confirmation() {
+        return parts.get().keeper().confirmation();
+    }
+
+    @Override
+    public @Nullable CompletableFuture<Optional<StoredSpec>> beforeStart(ChildRecord record) {
+        return parts.get().declarations().beforeStart(record);
+    }
+
+    @Override
+    public @Nullable String nextReaderOf(ChildRecord record) {
+        if (!context().settings().behaviour().strictValues()) {
+            return null;
+        }
+        return UnreadableStates.nextNode(
+                record,
+                context().directory().view(),
+                context().hazelcast().getCluster().getMembers().stream()
+                        .map(member -> member.getUuid().toString())
+                        .toList());
+    }
+
+    @Override
+    public void replacedHasLeft(String name) {
+        parts.get().checks().names(List.of(name), 0);
+    }
+
+    @Override
+    public boolean announcesRuns(ChildRecord record) {
+        return announcing.contains(record.spec().type());
+    }
+
+    @Override
+    public boolean coordinates(String name) {
+        NodeDirectory directory = context().directory();
+        return directory.self().equals(directory.coordinatorOf(name));
+    }
+
+    @Override
+    public void rests(String name) {
+        parts.get()
+                .checks()
+                .names(List.of(name), context().settings().sweepInterval().toMillis());
+    }
+
+    // ---- the rows
+
+    @Override
+    public NodeContext context() {
+        return parts.get().context();
+    }
+
+    @Override
+    public void findEnded(Map<String, Long> incarnations, Consumer<Set<String>> then) {
+        parts.get().assignments().findEnded(incarnations, then);
+    }
+
+    @Override
+    public @Nullable ChildRecord hosted(String name) {
+        HostedChild child = parts.get().host().find(name);
+        return child == null || child.abandoned() ? null : child.record();
+    }
+
+    @Override
+    public List<ChildRecord> hosted() {
+        return parts.get().host().records();
+    }
+
+    @Override
+    public boolean isCrowded() {
+        return parts.get().host().stops().idle.isCrowded();
+    }
+
+    @Override
+    public void check(Collection<String> names) {
+        parts.get().checks().names(names, 0);
+    }
+
+    @Override
+    public boolean found(List<ChildRecord> records) {
+        parts.get().conversion().ifPresent(conversion -> conversion.see(Set.of(), records, List.of()));
+        return parts.get().declarations().seeSleeping(records);
+    }
+
+    @Override
+    public Predicate<ChildRecord> mustWait() {
+        ClusterView view = context().directory().view();
+        return record -> record.spec().runs().isEmpty()
+                ? parts.get().claims().postponesExpiry(record)
+                : view.placementOf(record.spec()) == null;
+    }
+}
