@@ -35,7 +35,7 @@ record Terminations(
             } else if (start != null && !meant) {
                 replyTo.accept(NodeReply.ok(0)); // the child has ended, and a later child has its name
             } else if (incarnation != 0
-                    && !(meant && !record.live()
+                    && !((meant && !record.live())
                             ? context.claims().mayHaveEnded(record, incarnation)
                             : record.incarnation() == incarnation)) {
 
