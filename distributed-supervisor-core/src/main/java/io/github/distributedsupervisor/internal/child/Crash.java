@@ -25,7 +25,7 @@ public enum Crash {
     /** The end of the log line of a crash: what would prevent it. Empty if nothing is known. */
     public String advice(Throwable failure) {
         if (this == PUT_OFF) {
-            return ", because a method threw RetryLaterException after it had changed the state or called terminate(). It continues with its state from before this call. Throw that exception before the method changes anything";
+            return ", because a method threw RetryLaterException after it had changed the state or a reminder, or called terminate(). It continues with its state from before this call. Throw that exception before the method changes anything";
         }
         if (this != PLAIN) {
             return ", because a commit has failed"

@@ -211,7 +211,7 @@ final class OnceCalls {
             state.receipts().cancel(call.id);
             boolean ranAlone = !parts.child().traits().reentrant()
                     || call.step == parts.thread().step();
-            if (ranAlone && !ending.crashed() && !isAsBefore(call)) {
+            if (ranAlone && !ending.crashed() && (reminders.anyUncommitted() || !isAsBefore(call))) {
                 commits.putOff(failed.message());
             }
         } else if (isRefusal(reply)

@@ -81,6 +81,9 @@ final class RunHandling {
                 LOG.warn(
                         "child '{}' was interrupted in its run '{}', which will be repeated", parts.name(), due.name());
                 reminders.runEnded(null);
+                if (parts.child().isDurable() && parts.ending().wasInterrupted()) {
+                    parts.ending().takeBack(); // or the repetition would begin with a half-changed state
+                }
                 due.notDone();
             } else {
                 LOG.warn(

@@ -240,6 +240,9 @@ final class Turns {
         anyOpen = true;
         asker = ending.isRequested() ? work : asker; // no turn begins after that request
         mailbox.retain(Objects.requireNonNull(work.delivery()));
+        if (child.traits().reentrant() && !stage.isDone() && reminders.anyUncommitted()) {
+            finish(Work.of(() -> {})); // the stage may wait for one of these reminders, which must be written to run
+        }
         Executor next = stage.isDone() ? Runnable::run : thread::order;
         var unused = stage.whenCompleteAsync(
                 (result, failure) -> next.execute(() -> resume(work, result, failure)), Runnable::run);

@@ -335,9 +335,7 @@ public class ChildHost implements Host, ProcessOwner {
     @Override
     public Map<String, Long> reminders(RunningChild process) {
         HostedChild child = children.find(process.name());
-        return child == null
-                ? Map.of()
-                : RunPlanner.reminders(child.writer.planned().spec());
+        return child == null ? Map.of() : RunPlanner.reminders(child.writer.plannedSpec());
     }
 
     @Override

@@ -406,13 +406,13 @@ final class ChildLife {
         switch (departure.kind()) {
             case SLEEP -> write(child, change, () -> forget(child, null));
             case HAND_OFF -> {
-                child.last = change.apply(child.writer.planned());
+                child.last = change.apply(child.writer.afterWrites());
                 // without a reply, the coordinator would never move it again
                 Runnable notWritten = () -> replyTo.accept(NodeReply.RETRY);
                 write(child, change, () -> handOver(child, departure.target(), replyTo), notWritten);
             }
             case SHUTDOWN -> {
-                child.last = change.apply(child.writer.planned());
+                child.last = change.apply(child.writer.afterWrites());
                 saveLast(child);
                 write(child, change, () -> forget(child, null));
             }

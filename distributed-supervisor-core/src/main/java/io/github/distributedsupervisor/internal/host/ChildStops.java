@@ -2,10 +2,12 @@ package io.github.distributedsupervisor.internal.host;
 
 import static io.github.distributedsupervisor.internal.host.ChildLife.NO_REPLY;
 
+import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -191,12 +193,13 @@ public final class ChildStops {
         for (HostedChild child : children.view()) {
             RunningChild process = child.process();
             if (child.is(Stage.RUNNING)) {
-                process.captureIfChanged(state -> life.onControl(process, current -> {
-                    if (current.is(Stage.RUNNING)
-                            && !Arrays.equals(state, current.record().state())) {
-                        life.write(current, record -> record.checkpointed(state), () -> {});
+                process.captureIfChanged(state -> {
+                    // on the child's thread, so that no later checkpoint comes first
+                    if (child.is(Stage.RUNNING)
+                            && !Arrays.equals(state, child.record().state())) {
+                        var unused = child.writer.save(process, ChildChange.ofState(state, null), Confirmation.NONE);
                     }
-                }));
+                });
             }
         }
     }

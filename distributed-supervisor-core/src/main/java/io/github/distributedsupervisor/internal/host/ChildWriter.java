@@ -104,14 +104,31 @@ final class ChildWriter {
     }
 
     /** The record as it will be when the changes of the child so far are written. Any thread. */
-    synchronized ChildRecord planned() {
-        ChildRecord planned = record;
-        for (Write write : writes == null ? List.<Write>of() : writes) {
-            if (write instanceof ByChild own && own.change.changesRuns()) {
-                planned = planned.withSpec(withRuns(planned.spec(), own.change));
-            }
+    synchronized ChildRecord afterWrites() {
+        ChildRecord after = record;
+        for (ChildChange change : unwritten()) {
+            after = applied(change, after);
+        }
+        return after;
+    }
+
+    /** Only its spec, which has the reminders. Any thread. */
+    synchronized StoredSpec plannedSpec() {
+        StoredSpec planned = record.spec();
+        for (ChildChange change : unwritten()) {
+            planned = withRuns(planned, change);
         }
         return planned;
+    }
+
+    private synchronized List<ChildChange> unwritten() {
+        List<ChildChange> changes = new ArrayList<>(2);
+        for (Write write : writes == null ? List.<Write>of() : writes) {
+            if (write instanceof ByChild own && !own.change.isEmpty()) {
+                changes.add(own.change);
+            }
+        }
+        return changes;
     }
 
     /** @param process null when the child has left */
@@ -187,7 +204,7 @@ final class ChildWriter {
         }
         ChildChange change = write.change;
         ChildRecord written;
-        synchronized (this) { // together, or planned() would apply the change twice
+        synchronized (this) { // together, or the change would count as written and as unwritten
             record = Objects.requireNonNullElse(outcome.current(), record);
             written = record;
             write.change = ChildChange.NONE;
@@ -206,7 +223,7 @@ final class ChildWriter {
 
     private void writeAgain(RunningChild process, Confirmations.Awaited awaited) {
         CompletableFuture<Checkpoint> again = save(process, ChildChange.NONE, write -> {
-            write.awaited.add(awaited);
+            write.awaited.add(new Confirmations.Awaited(awaited.kind(), awaited.confirmed(), true));
             return awaited.confirmed();
         });
         if (again.isCompletedExceptionally()) {

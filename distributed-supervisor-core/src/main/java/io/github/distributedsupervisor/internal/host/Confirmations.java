@@ -23,8 +23,12 @@ record Confirmations(
     private static final long LIMIT_MILLIS = 30_000;
     private static final long STORE_RETRY_MILLIS = 500;
 
-    /** What the changes in one write wait for. */
-    record Awaited(Confirmation kind, CompletableFuture<Checkpoint> confirmed) {}
+    /**
+     * What the changes in one write wait for.
+     *
+     * @param isOfEarlierWrite whether any later write can confirm it, so that it proves nothing about this one
+     */
+    record Awaited(Confirmation kind, CompletableFuture<Checkpoint> confirmed, boolean isOfEarlierWrite) {}
 
     /** Returns the future that all who want this confirmation of a write share. */
     CompletableFuture<Checkpoint> join(List<Awaited> ofWrite, Confirmation kind) {
@@ -33,11 +37,11 @@ record Confirmations(
         }
         ofWrite.removeIf(each -> each.confirmed().isDone());
         for (Awaited each : ofWrite) {
-            if (each.kind() == kind) {
+            if (each.kind() == kind && !each.isOfEarlierWrite()) {
                 return each.confirmed();
             }
         }
-        Awaited added = new Awaited(kind, timer.limit(new CompletableFuture<>(), LIMIT_MILLIS));
+        Awaited added = new Awaited(kind, timer.limit(new CompletableFuture<>(), LIMIT_MILLIS), false);
         ofWrite.add(added);
         return added.confirmed();
     }

@@ -95,7 +95,7 @@ public final class DueRuns {
     /** The first run that is written, and that the child has not cancelled or replaced since. */
     private static @Nullable PlannedRun firstOf(HostedChild child) {
         StoredSpec written = child.record().spec();
-        List<PlannedRun> planned = child.writer.planned().spec().runs();
+        List<PlannedRun> planned = child.writer.plannedSpec().runs();
         if (planned.equals(written.runs())) {
             return RunPlanner.first(written);
         }
@@ -221,7 +221,7 @@ public final class DueRuns {
 
         @Override
         public boolean isPlanned() {
-            StoredSpec spec = child.writer.planned().spec();
+            StoredSpec spec = child.writer.plannedSpec();
             return !spec.paused() && spec.runs().contains(run);
         }
 

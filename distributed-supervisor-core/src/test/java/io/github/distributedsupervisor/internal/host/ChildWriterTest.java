@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -146,9 +147,9 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
 
         var setAgain = commit(3, remind("flush", 5L));
         var run = commit(4, ran);
-        assertThat(RunPlanner.reminders(writer.planned().spec())).isEqualTo(Map.of("other", 6L));
+        assertThat(RunPlanner.reminders(writer.plannedSpec())).isEqualTo(Map.of("other", 6L));
         var last = commit(5, remind("flush", 7L).then(remind("other", null)));
-        assertThat(RunPlanner.reminders(writer.planned().spec())).isEqualTo(Map.of("flush", 7L));
+        assertThat(RunPlanner.reminders(writer.plannedSpec())).isEqualTo(Map.of("flush", 7L));
 
         store();
         ChildRecord shared = store();
@@ -212,5 +213,31 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
         assertThat(commit).isNotDone();
         assertThat(store().state()).containsExactly(1);
         assertThat(commit.join()).isEqualTo(Checkpoint.STORED);
+    }
+
+    @Test
+    void laterChangeIsNotConfirmedWithAnEarlierOneThatIsWrittenAgain() {
+        CompletableFuture<Checkpoint> first = commit(1, ChildChange.NONE);
+        var second = commit(2, ChildChange.NONE);
+        Save onlyInMap = saves.remove();
+        onlyInMap.outcome().complete(Outcome.of(true, onlyInMap.record()));
+        await().pollDelay(Duration.ofMillis(700))
+                .until(() -> thread.submit(() -> true).get());
+
+        CompletableFuture<Checkpoint> third = commit(3, ChildChange.NONE);
+        store();
+        first.complete(second.join()); // as the policy does
+
+        assertThat(third).isNotDone();
+        assertThat(store().state()).containsExactly(3);
+        assertThat(third).isCompletedWithValue(Checkpoint.STORED);
+    }
+
+    @Test
+    void lastRecordHasAllOfATurnThatIsNotWrittenYet() {
+        var unused = commit(1, remind("ship", 5L));
+
+        assertThat(writer.afterWrites().state()).containsExactly(1);
+        assertThat(RunPlanner.reminders(writer.afterWrites().spec())).containsOnlyKeys("ship");
     }
 }

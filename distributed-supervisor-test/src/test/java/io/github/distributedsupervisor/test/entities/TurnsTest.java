@@ -13,10 +13,13 @@ import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Once;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.ClusterConfigurer;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TurnsTest {
 
     private static final Duration DISTANT = Duration.ofDays(1);
+    private static final String HANGS = "the run hangs until it is interrupted";
 
     /** What the children do, by the name that a call or reminder gives. */
     private static final Map<String, BiFunction<ChildContext, List<String>, Object>> SCRIPTS =
@@ -55,6 +60,8 @@ class TurnsTest {
 
         @Once
         Object playOnce(String script);
+
+        Object playKeyed(@RequestKey String key, String script);
 
         List<String> lines();
 
@@ -92,8 +99,15 @@ class TurnsTest {
         }
 
         @Override
-        public void onSchedule(Due due) {
-            play(due.name());
+        public Object playKeyed(String key, String script) {
+            return play(script);
+        }
+
+        @Override
+        public void onSchedule(Due due) throws InterruptedException {
+            if (HANGS.equals(play(due.name()))) {
+                new CountDownLatch(1).await();
+            }
         }
 
         @Override
@@ -248,6 +262,48 @@ class TurnsTest {
         await().until(() -> incarnationOf("durable:crash-" + turn) > first);
         await().until(order::reminders, List.of("unpaid")::equals);
         assertThat(order.lines()).isEmpty();
+    }
+
+    @Test
+    void refusalForNowTakesBackItsReminders() {
+        Order order = order("durable", "refused");
+        String refuse = action("refuse", context -> {
+            context.remind("ship", DISTANT);
+            throw new RetryLaterException("not now");
+        });
+
+        assertThatThrownBy(() -> order.playKeyed("k", refuse)).isInstanceOf(RetryLaterException.class);
+        assertThat(order.reminders()).isEmpty();
+    }
+
+    @Test
+    void openCallCanWaitForItsOwnReminder() {
+        CompletableFuture<Object> rung = new CompletableFuture<>();
+        script("deadline", (context, lines) -> rung.complete("rung"));
+
+        assertThat(order("reentrant", "deadline")
+                        .playAsync(script("wait for the deadline", (context, lines) -> {
+                            context.remind("deadline", Duration.ZERO);
+                            return rung;
+                        }))
+                        .join())
+                .isEqualTo("rung");
+    }
+
+    @Test
+    void runThatAStopInterruptsIsRepeatedWithoutItsChanges() {
+        AtomicInteger runs = new AtomicInteger();
+        script("slow", (context, lines) -> lines.add("billed") && runs.incrementAndGet() == 1 ? HANGS : null);
+        Order order = cluster.supervisor()
+                .startChild(ChildSpec.of("durable").name("slow").shutdown(Shutdown.timeout(Duration.ofMillis(300))))
+                .as(Order.class);
+        order.play(action("begin slowly", context -> context.remind("slow", Duration.ZERO)));
+        await().until(() -> runs.get() == 1);
+
+        cluster.supervisor().operations().restart("slow");
+
+        await().until(() -> runs.get() == 2 && order.reminders().isEmpty());
+        assertThat(order.lines()).containsExactly("billed");
     }
 
     @Test
