@@ -11,6 +11,7 @@ import org.apache.fory.context.ReadContext;
 import org.apache.fory.reflect.FieldAccessor;
 import org.apache.fory.resolver.TypeResolver;
 import org.apache.fory.serializer.EnumSerializer;
+import org.apache.fory.serializer.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,19 @@ final class ChangedClassesInFory {
 
     static void registerWith(Fory fory, Classes classes) {
         fory.registerSerializerFactory((resolver, type) -> Enum.class.isAssignableFrom(type) && !Layout.isOfJdk(type)
-                ? new Constants(resolver.getConfig(), type)
+                ? constantsOf(type, resolver.getConfig())
                 : null);
         Object shared = fory.getTypeResolver().getSharedRegistry();
         JdkForms.field(shared, "typeDefDescriptorsCache").set(shared, new SavedFields());
         if (!classes.renames.isEmpty()) {
             addRenamedClasses(fory.getTypeResolver(), classes);
         }
+    }
+
+    private static Serializer<?> constantsOf(Class<?> type, Config config) {
+        return config.deserializeUnknownClass()
+                ? MissingClassesInFory.constantsOf((type.isEnum() ? type : type.getSuperclass()).getName(), config)
+                : new Constants(config, type);
     }
 
     /** Fory has no setting for a second name of a class, but looks into this map before it loads one. */

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,12 @@ final class GraphReader extends ReadObjects {
     /** The innermost object that Fory is reading. */
     private @Nullable SelfWritten selfWritten;
 
+    /** Whether an object that serializes itself and lacks a part becomes a {@link SavedObject} without fields. */
+    private final boolean standIns;
+
+    /** Those that Fory has asked for, so that a missing one is the same object each time. */
+    private final Map<String, Object> constants = new HashMap<>();
+
     /** The elements of lists that repeat one element. They need no memory until code of the application copies them. */
     private long repeated;
     /** How many references to unfinished objects were read. */
@@ -56,6 +63,7 @@ final class GraphReader extends ReadObjects {
     GraphReader(Fory fory, Classes classes) {
         this.classes = classes;
         this.resolver = fory.getTypeResolver();
+        this.standIns = fory.getConfig().deserializeUnknownClass();
         this.context = new ReadContext(
                 fory.getConfig(), new Generics(), resolver, this, new MetaStringReader(resolver.getSharedRegistry()));
     }
@@ -72,6 +80,11 @@ final class GraphReader extends ReadObjects {
             cycles.complete();
         }
         return new Decoded(value, problemOf(value));
+    }
+
+    /** Whether the reading has ended inside a class that serializes itself. */
+    boolean failedInSelfWritten() {
+        return selfWritten != null;
     }
 
     void finish() {
@@ -114,11 +127,23 @@ final class GraphReader extends ReadObjects {
     Object readForFory(byte tag) {
         Object value = readOwn(tag);
         String problem = problemOf(value);
+        if (value != null && problem != null && selfWritten != null && standIns) {
+            return selfWritten.insteadOf(value, problem);
+        }
         if (value instanceof Later
                 || (problem != null && (selfWritten == null || !selfWritten.takesPartWith(problem)))) {
             throw problem != null ? new Unfit(problem) : Cycles.unbreakable("a class that serializes itself");
         }
         return value;
+    }
+
+    /** The constant that Fory has written by its name alone, or what takes its place. Only with {@link #standIns}. */
+    @Nullable
+    Object constantForFory(String className, String name) {
+        Object value = constants.computeIfAbsent(
+                className + "#" + name, key -> readConstant(className, load(className), name));
+        String problem = problemOf(value);
+        return problem == null ? value : Objects.requireNonNull(selfWritten).insteadOf(value, problem);
     }
 
     private @Nullable Object readOwn(byte tag) {
@@ -169,14 +194,19 @@ final class GraphReader extends ReadObjects {
     private Object classOf(int number) {
         Object meaning = meanings.get(number);
         if (!(meaning instanceof Class<?> || meaning instanceof Unfit)) {
-            try {
-                meaning = classes.load(names.get(number), resolver);
-            } catch (Unfit e) {
-                meaning = e;
-            }
+            meaning = load(names.get(number));
             meanings.set(number, meaning);
         }
         return meaning;
+    }
+
+    /** Returns the class, or an {@link Unfit}. */
+    private Object load(String className) {
+        try {
+            return classes.load(className, resolver);
+        } catch (Unfit e) {
+            return e;
+        }
     }
 
     private Object planOf(int number) {
@@ -216,6 +246,9 @@ final class GraphReader extends ReadObjects {
         Object value = current.read(context);
         selfWritten = outer;
         String problem = current.problem();
+        if (problem != null && current.hasStandIns()) {
+            return withProblem(new SavedObject(plan.mapping().saved.className(), null), problem);
+        }
         return problem != null ? withProblem(value, problem) : singletonFor(value, plan.mapping().layout);
     }
 
@@ -431,6 +464,7 @@ final class GraphReader extends ReadObjects {
         cycles = null;
         backwards = 0;
         selfWritten = null;
+        constants.clear();
         copies = null;
         repeated = 0;
     }

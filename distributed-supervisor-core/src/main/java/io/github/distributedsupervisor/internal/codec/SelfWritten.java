@@ -5,9 +5,12 @@ import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import java.io.Externalizable;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.apache.fory.collection.ObjectArray;
 import org.apache.fory.context.ReadContext;
@@ -19,6 +22,7 @@ import org.apache.fory.serializer.Serializer;
 import org.apache.fory.serializer.UnknownClass;
 import org.apache.fory.serializer.collection.ChildContainerSerializers;
 import org.apache.fory.serializer.collection.CollectionSerializers;
+import org.apache.fory.serializer.collection.GuavaCollectionSerializers;
 import org.apache.fory.serializer.collection.MapSerializers;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,12 @@ final class SelfWritten {
     private boolean awaitsContainer;
 
     private @Nullable String problem;
+
+    /** By the parts that they replace; null until there is one. */
+    private @Nullable Map<Object, StandIn> standIns;
+
+    /** Whether Fory sets none of the object's fields. */
+    private boolean setsNoFields;
 
     SelfWritten(int id, Plan plan, Changes changes, Copies copies) {
         this.copies = copies;
@@ -61,6 +71,8 @@ final class SelfWritten {
                     && !Throwable.class.isAssignableFrom(layout.type)
                     && isReplacing(type.getSerializer())
                     && buffer.getByte(buffer.readerIndex()) == REPLACED;
+            setsNoFields =
+                    replaced || type.getSerializer().getClass().getEnclosingClass() == GuavaCollectionSerializers.class;
             // the bytes of a replaced object have none of its fields
             return replaced ? context.readNonRef(type) : readFields(context, type);
         } catch (Exception e) { // Fory throws checked ones too
@@ -127,6 +139,32 @@ final class SelfWritten {
         return (Collection.class.isAssignableFrom(layout.type) || Map.class.isAssignableFrom(layout.type))
                 && layout.members.stream()
                         .allMatch(member -> !member.slot().isComposed() && Layout.isOfJdk(member.boxed()));
+    }
+
+    /**
+     * What the object gets for a part that cannot be read, so that it goes on with the rest of its bytes. A generic class
+     * may refuse null, but casts no element. Any other may cast the part, and Fory does not check the type of a field.
+     */
+    @Nullable
+    Object insteadOf(Object part, String problemOfPart) {
+        boolean sorts = SortedSet.class.isAssignableFrom(layout.type) || SortedMap.class.isAssignableFrom(layout.type);
+        if (takesPartWith(problemOfPart) && !sorts) {
+            return part;
+        }
+        standIns = standIns != null ? standIns : new IdentityHashMap<>();
+        boolean generic = layout.type.getTypeParameters().length > 0;
+        return generic && (setsNoFields || layout.members.stream().allMatch(SelfWritten::isSafeFromStandIn))
+                ? standIns.computeIfAbsent(part, any -> new StandIn())
+                : null;
+    }
+
+    private static boolean isSafeFromStandIn(Member member) {
+        return member.boxed().isAssignableFrom(StandIn.class)
+                || (!member.slot().isComposed() && Layout.isOfJdk(member.boxed()));
+    }
+
+    boolean hasStandIns() {
+        return standIns != null;
     }
 
     private void note(Change change) {

@@ -4,7 +4,10 @@ import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.transport.AllowedTypes;
 import io.github.distributedsupervisor.internal.transport.ForyMessageCodec;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.fory.Fory;
+import org.apache.fory.config.ForyBuilder;
+import org.apache.fory.exception.ForyException;
 import org.apache.fory.memory.MemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +23,27 @@ final class Worker {
     private final AllowedTypes allowed;
     private final GraphWriter writer;
     private final GraphReader reader;
+    private final Supplier<GraphReader> secondReaders;
+    private @Nullable GraphReader secondReader;
     private MemoryBuffer buffer = MemoryBuffer.newHeapBuffer(256);
 
     Worker(ClassLoader loader, AllowedTypes allowed, Ways ways, Classes classes) {
         this.allowed = allowed;
         // a Fory that has read a class writes it with its superclasses, which the next reader may not allow
-        this.writer = new GraphWriter(newFory(loader, allowed, classes), ways);
-        this.reader = new GraphReader(newFory(loader, allowed, classes), classes);
+        this.writer = new GraphWriter(newFory(ForyMessageCodec.builder(loader, allowed), allowed, classes), ways);
+        this.reader = new GraphReader(newFory(ForyMessageCodec.builder(loader, allowed), allowed, classes), classes);
+        this.secondReaders = () -> {
+            Fory fory = newFory(
+                    MissingClassesInFory.addTo(ForyMessageCodec.builder(loader, allowed), loader, allowed),
+                    allowed,
+                    classes);
+            MissingClassesInFory.registerWith(fory);
+            return new GraphReader(fory, classes);
+        };
     }
 
-    private static Fory newFory(ClassLoader loader, AllowedTypes allowed, Classes classes) {
-        Fory fory = BoundedStreams.addTo(ForyMessageCodec.builder(loader, allowed))
+    private static Fory newFory(ForyBuilder builder, AllowedTypes allowed, Classes classes) {
+        Fory fory = BoundedStreams.addTo(builder)
                 .withRefTracking(true)
                 .serializeEnumByName(true)
                 .withCodegen(false) // generated code can see another class loader's classes, as with DevTools
@@ -83,8 +96,32 @@ final class Worker {
     Decoded read(byte[] bytes, Changes changes) {
         try {
             return reader.read(contentOf(bytes), changes);
+        } catch (Unfit e) {
+            if (!reader.failedInSelfWritten()) {
+                throw e;
+            }
+            return readWithStandIns(bytes, changes, e);
         } finally {
             reader.finish();
+        }
+    }
+
+    /**
+     * A class that serializes itself ends the reading when one of its parts cannot be read, although it may lie in a field
+     * that is dropped. A second attempt gives it a {@link StandIn} for each such part.
+     */
+    private Decoded readWithStandIns(byte[] bytes, Changes changes, Unfit first) {
+        GraphReader second = secondReader != null ? secondReader : secondReaders.get();
+        secondReader = second;
+        try {
+            return second.read(contentOf(bytes), changes);
+        } catch (RuntimeException e) {
+            ForyMessageCodec.rethrowIfFatal(e);
+            secondReader = Failures.causeOf(e, ForyException.class) == null ? second : null; // its caches may be wrong
+            first.addSuppressed(e);
+            throw first;
+        } finally {
+            second.finish();
         }
     }
 
