@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -93,11 +95,18 @@ public final class FailureText {
         if (cause instanceof ChildInvocationException || cause instanceof ChildCallTimeoutException) {
             return LogText.of(", because a call failed: " + messageOf(cause) + adviceOnWrapper(cause));
         }
-        return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
+        return failure instanceof RuntimeException && !isOfTheLibrary(failure)
                 ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
                         + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
                         + ".class), or for all types with distributed-supervisor.answers"
                 : "";
+    }
+
+    /** Such as the refusal of a state, which is a crash whatever is listed. */
+    private static boolean isOfTheLibrary(Throwable failure) {
+        return failure.getClass() == SupervisorException.class
+                || failure instanceof InvalidMessageException
+                || failure instanceof MessageTooLargeException;
     }
 
     /** What to do when the answer of another child has ended a method. Empty for other exceptions. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.codec.Ways.Way;
+import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +208,7 @@ final class GraphWriter implements RefWriter {
             return unfit;
         }
         String why = Failures.reasonOf(failure);
-        return new Unfit("in the field '" + field + "' of " + type + ": " + why, failure, true);
+        return new Unfit(Refusals.inField(member.field().getDeclaringClass(), field, why), failure, true);
     }
 
     private void writeAll(MemoryBuffer buffer, @Nullable Object[] values) {

@@ -96,7 +96,9 @@ final class Mapping {
                 return layout.type.getName() + " was written with the field '" + old.name() + "', but has "
                         + String.join(" and ", similar) + " instead. If the field was renamed, put @FormerName(\""
                         + old.name() + "\") on it. If its value may be dropped, put @RemovedFields(\"" + old.name()
-                        + "\") on the class";
+                        + "\") on the class. If you cannot change the class, add the line " + layout.type.getName()
+                        + "#"
+                        + old.name() + "=<its new name, or nothing> to " + Renames.FILE;
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.internal.transport.Refusals;
 import java.io.Serializable;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks through the declared types of a state for one that cannot be saved, even while its field is still empty. */
 final class StateInspection {
 
-    /** The interfaces and abstract classes in these packages stand for something that runs or is open. */
+    /** The interfaces and abstract classes of the JDK in these packages stand for something that runs or is open. */
     private static final List<String> NEVER_DATA = List.of(
             "java.io.",
             "java.net.",
@@ -100,12 +101,14 @@ final class StateInspection {
         if (type.isSealed() && !Layout.isOfJdk(type)) {
             return first(Stream.of(type.getPermittedSubclasses()));
         }
-        if (type != Serializable.class && NEVER_DATA.stream().anyMatch(type.getName()::startsWith)) {
+        if (type != Serializable.class
+                && Layout.isOfJdk(type)
+                && NEVER_DATA.stream().anyMatch(type.getName()::startsWith)) {
             return "a " + type.getName() + " exists on this node only; keep only data in the state, or make that field"
                     + " transient";
         }
         open = true;
-        return null;
+        return Refusals.isOfMoney(type.getName()) && !ways.allows(type) ? Refusals.ofClass(type.getName()) : null;
     }
 
     private @Nullable String problemOfClass(Class<?> type) {
@@ -123,7 +126,7 @@ final class StateInspection {
                 if (problem != null) {
                     return problem.startsWith("in the field")
                             ? problem
-                            : "in the field '" + member.slot().name() + "' of " + type.getName() + ": " + problem;
+                            : Refusals.inField(type, member.slot().name(), problem);
                 }
             }
         }

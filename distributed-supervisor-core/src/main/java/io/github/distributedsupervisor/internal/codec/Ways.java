@@ -7,6 +7,7 @@ import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,14 +50,18 @@ final class Ways {
 
     /** Throws {@link Unfit} when the name of the class may not be in the bytes. */
     void requireAllowed(Class<?> type) {
-        if (!allowed.allows(type.getName())) {
+        if (!allows(type)) {
             throw new Unfit(
                     Layout.isOfJdk(type) && !type.isHidden()
                             ? "it contains a " + type.getTypeName()
                                     + ", but only value types and collections of the JDK"
                                     + " are allowed; keep only data in it, or make that field transient"
-                            : Refusals.ofClass(type.getName()));
+                            : Objects.requireNonNullElse(Refusals.ofEntity(type), Refusals.ofClass(type.getName())));
         }
+    }
+
+    boolean allows(Class<?> type) {
+        return allowed.allows(type.getName());
     }
 
     private Way decide(Class<?> type) {
