@@ -23,8 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     private final Map<String, ExceptionForm<?>> exceptionForms = new LinkedHashMap<>();
     private @Nullable MessageCodec codec;
     private @Nullable MessageObserver observer;
+    private @Nullable Supplier<Optional<String>> bottleneck;
     private ClassLoader classLoader = DistributedSupervisorBuilder.class.getClassLoader();
     private NodeMonitoring nodeMonitoring = NodeMonitoring.EVERY_NODE;
     private @Nullable ChildStore store;
@@ -212,6 +215,19 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     }
 
     /**
+     * Lets a timeout name what the children of this node may be waiting for, such as an exhausted connection pool. Callers on
+     * other nodes get the text too. By default there is none.
+     *
+     * @param newBottleneck is asked several times a second, and must not block. Returns the cause and what to do, as the
+     *     rest of a sentence that begins with "on node 'a', "; empty while there is none
+     * @return this
+     */
+    public DistributedSupervisorBuilder bottleneck(Supplier<Optional<String>> newBottleneck) {
+        this.bottleneck = Objects.requireNonNull(newBottleneck);
+        return this;
+    }
+
+    /**
      * Says how a class of exceptions gets from a child to its caller. Exceptions of the JDK and of the {@linkplain
      * #messagePackage allowed packages} need no form if their fields can be sent.
      *
@@ -312,7 +328,8 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 classLoader,
                 store,
                 settings,
-                calls));
+                calls,
+                bottleneck));
         if (!joinLater) {
             try {
                 supervisor.join();

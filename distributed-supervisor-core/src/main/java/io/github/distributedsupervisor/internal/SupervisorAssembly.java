@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.DueRuns;
+import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
@@ -56,9 +57,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +87,8 @@ public final class SupervisorAssembly {
             ClassLoader classLoader,
             @Nullable ChildStore store,
             Settings settings,
-            CallRules calls) {
+            CallRules calls,
+            @Nullable Supplier<Optional<String>> bottleneck) {
 
         public Plan {
             factories = Map.copyOf(factories);
@@ -235,8 +239,11 @@ public final class SupervisorAssembly {
                 closed);
         watch.attach(node.leaseThread());
         runtime.set(node);
-        TimeoutCauses causes =
-                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, node.hostList::problem, time);
+        Bottlenecks bottlenecks = new Bottlenecks(directory, time);
+        Optional.ofNullable(plan.bottleneck())
+                .ifPresent(own -> bottlenecks.watch(own, threads.timer().on(threads.queries())));
+        TimeoutCauses causes = new TimeoutCauses(
+                host, settings.childThreads(), threads::childrenWait, node.hostList::problem, bottlenecks, time);
         Messenger messenger = new Messenger(
                 channels,
                 streams,

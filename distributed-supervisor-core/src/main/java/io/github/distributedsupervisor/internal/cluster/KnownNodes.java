@@ -51,6 +51,7 @@ final class KnownNodes {
 
     private volatile IntSupplier children = () -> 0;
     private volatile BooleanSupplier hangs = () -> false;
+    private volatile String bottleneck = "";
 
     KnownNodes(
             HazelcastInstance hazelcast,
@@ -84,6 +85,10 @@ final class KnownNodes {
 
     void hangsWhen(BooleanSupplier newHangs) {
         this.hangs = newHangs;
+    }
+
+    void setBottleneck(String newBottleneck) {
+        this.bottleneck = newBottleneck;
     }
 
     synchronized void become(NodeState newState) {
@@ -138,7 +143,8 @@ final class KnownNodes {
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 FormatAgreement.NEWEST,
                 guard.standing(),
-                true);
+                true,
+                bottleneck);
     }
 
     SupervisorNode describeSelf() {

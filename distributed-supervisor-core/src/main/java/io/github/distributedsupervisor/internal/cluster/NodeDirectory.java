@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.Membership
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +110,19 @@ public class NodeDirectory {
     /** Sets the function that tells whether this node is {@link NodeState#HANGING}. */
     public void hangsWhen(BooleanSupplier hangs) {
         known.hangsWhen(hangs);
+    }
+
+    /** Tells the other nodes what the children of this one may be waiting for; empty for nothing. */
+    public void announceBottleneck(String bottleneck) {
+        known.setBottleneck(bottleneck);
+        if (state() != NodeState.ABSENT) {
+            exchange();
+        }
+    }
+
+    /** The last announcement of each other node. */
+    public Collection<Announcement> others() {
+        return known.others();
     }
 
     /** Counts a child that was assigned to a node, until that node announces its own number. */

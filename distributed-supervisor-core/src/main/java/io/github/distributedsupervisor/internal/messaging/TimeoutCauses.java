@@ -24,6 +24,7 @@ public final class TimeoutCauses {
     private final Host host;
     private final BooleanSupplier childrenWait;
     private final Supplier<@Nullable String> whyNoHost;
+    private final Bottlenecks bottlenecks;
     private final String threadsTaken;
     private final Time time;
     private boolean waitedAtLastSweep;
@@ -40,10 +41,12 @@ public final class TimeoutCauses {
             int childThreads,
             BooleanSupplier childrenWait,
             Supplier<@Nullable String> whyNoHost,
+            Bottlenecks bottlenecks,
             Time time) {
         this.host = host;
         this.childrenWait = childrenWait;
         this.whyNoHost = whyNoHost;
+        this.bottlenecks = bottlenecks;
         this.time = time;
         this.threadsTaken = "all " + childThreads
                 + " distributed-supervisor.child-threads of this node are taken, so that idle children neither start nor answer. Raise that setting, use virtual threads, or let methods that wait return a CompletableFuture";
@@ -89,8 +92,11 @@ public final class TimeoutCauses {
      */
     RuntimeException explain(RuntimeException failure, String child, List<String> callers) {
         if (failure instanceof ChildCallTimeoutException) {
-            return new ChildCallTimeoutException(
-                    failure.getMessage() + ofCallers(child, callers) + ofRestarts(child) + ofThreads(child));
+            return new ChildCallTimeoutException(failure.getMessage()
+                    + ofBottlenecks(child)
+                    + ofCallers(child, callers)
+                    + ofRestarts(child)
+                    + ofThreads(child));
         }
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof ChildUnavailableException) {
@@ -99,10 +105,14 @@ public final class TimeoutCauses {
                 return new ChildUnavailableException(message + ". No child can start: " + noHost);
             }
             if (message.contains(Whereabouts.Found.ON_ITS_WAY.delay())) {
-                return new ChildUnavailableException(message + ofThreads(child));
+                return new ChildUnavailableException(message + ofBottlenecks(child) + ofThreads(child));
             }
         }
         return failure;
+    }
+
+    private String ofBottlenecks(String child) {
+        return host.find(child) != null ? bottlenecks.here() : bottlenecks.elsewhere();
     }
 
     /** Messages wait in the mailbox of a child that fails to start, for example because it cannot read its state. */

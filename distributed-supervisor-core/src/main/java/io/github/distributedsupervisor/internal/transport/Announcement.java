@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param format the newest format of values that it reads; 0 for a node from before format 7
  * @param standing null unless a database decides which nodes run children
  * @param readsBatches whether it knows the operation for several messages
+ * @param bottleneck what its children may be waiting for, such as a connection; empty for nothing
  */
 public record Announcement(
         String node,
@@ -34,10 +35,41 @@ public record Announcement(
         long time,
         int format,
         @Nullable Standing standing,
-        boolean readsBatches) {
+        boolean readsBatches,
+        String bottleneck) {
 
     /** The newest format of values that this version reads. */
     public static final int FORMAT = 7;
+
+    /** Without a bottleneck. */
+    public Announcement(
+            String node,
+            String name,
+            NodeState state,
+            int children,
+            String settings,
+            long version,
+            Electorate electorate,
+            @Nullable Set<String> types,
+            long time,
+            int format,
+            @Nullable Standing standing,
+            boolean readsBatches) {
+        this(
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                electorate,
+                types,
+                time,
+                format,
+                standing,
+                readsBatches,
+                "");
+    }
 
     /** Without a standing and without batches. */
     public Announcement(
@@ -55,14 +87,18 @@ public record Announcement(
 
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
-        return with(Electorate.NONE, standing);
+        return with(Electorate.NONE, standing, bottleneck);
     }
 
     Announcement with(Standing newStanding) {
-        return with(electorate, newStanding);
+        return with(electorate, newStanding, bottleneck);
     }
 
-    private Announcement with(Electorate newElectorate, @Nullable Standing newStanding) {
+    Announcement withBottleneck(String newBottleneck) {
+        return with(electorate, standing, newBottleneck);
+    }
+
+    private Announcement with(Electorate newElectorate, @Nullable Standing newStanding, String newBottleneck) {
         return new Announcement(
                 node,
                 name,
@@ -75,6 +111,7 @@ public record Announcement(
                 time,
                 format,
                 newStanding,
-                readsBatches);
+                readsBatches,
+                newBottleneck);
     }
 }

@@ -22,6 +22,9 @@ final class WireFormat {
 
     private static final int ABSENT = -1;
 
+    /** Marks an optional field at the end of an announcement, which earlier versions skip. */
+    private static final byte BOTTLENECK = 1;
+
     private WireFormat() {}
 
     static void writeNumbers(ObjectDataOutput out, Map<String, Long> numbers) throws IOException {
@@ -136,8 +139,13 @@ final class WireFormat {
         if (announcement.readsBatches()) {
             out.writeBoolean(true);
             Standing standing = announcement.standing();
-            if (standing != null && standing.rows() != Standing.Rows.UNWANTED) {
+            boolean more = !announcement.bottleneck().isEmpty();
+            if (standing != null && (more || standing.rows() != Standing.Rows.UNWANTED)) {
                 out.writeByte(standing.rows().ordinal());
+            }
+            if (more) {
+                out.writeByte(BOTTLENECK);
+                out.writeString(announcement.bottleneck());
             }
         }
     }
@@ -208,8 +216,11 @@ final class WireFormat {
                 in.position() < end ? readStanding(in) : null,
                 in.position() < end && in.readBoolean());
         Standing standing = read.standing();
-        return standing != null && in.position() < end
-                ? read.with(standing.with(Standing.Rows.values()[in.readByte()]))
+        if (standing != null && in.position() < end) {
+            read = read.with(standing.with(Standing.Rows.values()[in.readByte()]));
+        }
+        return in.position() < end && in.readByte() == BOTTLENECK
+                ? read.withBottleneck(Objects.requireNonNull(in.readString()))
                 : read;
     }
 }

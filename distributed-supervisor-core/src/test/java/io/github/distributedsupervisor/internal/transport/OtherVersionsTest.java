@@ -6,6 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.nio.BufferObjectDataOutput;
 import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
@@ -22,11 +23,14 @@ import io.github.distributedsupervisor.internal.child.PlainCodec;
 import io.github.distributedsupervisor.internal.child.Reply;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -243,6 +247,29 @@ class OtherVersionsTest {
     void unreadableAnswerCountsAsNotUnderstood() {
         WireNodeReply reply = received(MessagingSerializerHook.NODE_REPLY, out -> out.writeByte(NEWER));
         assertThat(reply.reply().status()).isEqualTo(NodeReply.Status.NOT_UNDERSTOOD);
+    }
+
+    /** An earlier version reads the fields before it, and skips the rest. */
+    @Test
+    void bottleneckOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
+        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7);
+        for (Standing each : Arrays.asList(null, standing, standing.with(Standing.Rows.READY))) {
+            Announcement plain = new Announcement(
+                    "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, true);
+            Announcement announcement = plain.withBottleneck("the pool");
+
+            assertThat(bytesOf(announcement)).startsWith(bytesOf(plain));
+            WireNodeReply reply = received(
+                    MessagingSerializerHook.NODE_REPLY,
+                    new WireNodeReply(NodeReply.announced(announcement))::writeData);
+            assertThat(reply.reply().announcement()).isEqualTo(announcement);
+        }
+    }
+
+    private static byte[] bytesOf(Announcement announcement) throws IOException {
+        var out = new DefaultSerializationServiceBuilder().build().createObjectDataOutput();
+        WireFormat.writeAnnouncement(announcement, out);
+        return out.toByteArray();
     }
 
     @Test

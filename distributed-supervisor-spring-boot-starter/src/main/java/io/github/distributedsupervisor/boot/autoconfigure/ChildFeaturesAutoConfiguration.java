@@ -5,8 +5,12 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Lets Spring's scheduled methods and listeners work on children. */
 @AutoConfiguration(after = SupervisorAutoConfiguration.class)
@@ -43,5 +47,15 @@ class ChildFeaturesAutoConfiguration {
     @Bean
     ChildBrokerListeners supervisedChildBrokerListeners(ConfigurableListableBeanFactory beanFactory) {
         return new ChildBrokerListeners(beanFactory);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({DataSourcePoolMetadataProvider.class, JdbcTemplate.class})
+    static class Pools {
+
+        @Bean
+        ExhaustedPools supervisedChildExhaustedPools(ConfigurableListableBeanFactory beanFactory) {
+            return new ExhaustedPools(beanFactory);
+        }
     }
 }
