@@ -13,11 +13,12 @@
   <artifactId>compatibility-tests</artifactId>
 
   <name>compatibility-tests</name>
-  <description>Applications with caches and with other versions of Spring Boot, each in its own process</description>
+  <description>Applications with caches, JPA, amounts of money and other versions of Spring Boot</description>
 
   <!--
     ./mvnw -Pcompatibility -pl compatibility-tests -am -DskipUnitTests verify
     With -Dapplication.spring-boot=4.0.7 or 3.5.9, only the applications have that version; the starter is built as always.
+    The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command.
   -->
 
   <properties>
@@ -55,6 +56,44 @@
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast-spring</artifactId>
       <version>${hazelcast.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.javamoney.moneta</groupId>
+      <artifactId>moneta-core</artifactId>
+      <version>1.4.5</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- It only downloads exchange rates. -->
+        <exclusion>
+          <groupId>com.squareup.okhttp3</groupId>
+          <artifactId>okhttp</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.github.distributedsupervisor</groupId>
+      <artifactId>distributed-supervisor-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

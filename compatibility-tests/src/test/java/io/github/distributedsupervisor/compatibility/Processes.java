@@ -18,6 +18,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /** Starts the applications of one test as a cluster of their own, and ends them after the test. */
 final class Processes implements AfterEachCallback {
 
+    /** What only the tests with JPA need. Spring Boot would configure a database with it. */
+    private static final String OF_DATABASES =
+            "spring-boot-(data|hibernate|jdbc|jpa|persistence|sql|test|transaction)-.*|spring-(aspects|data|jdbc|orm|test|tx)-.*"
+                    + "|(aspectjweaver|distributed-supervisor-test|h2|hibernate|HikariCP|jakarta.persistence|postgresql)-.*";
+
     private final String cluster = UUID.randomUUID().toString();
     private final int port = 21_000 + 10 * ThreadLocalRandom.current().nextInt(150);
     private final List<Process> started = new ArrayList<>();
@@ -26,7 +31,7 @@ final class Processes implements AfterEachCallback {
     static List<String> classPathWithout(String files) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty()
-                        && !Path.of(entry).getFileName().toString().matches(files))
+                        && !Path.of(entry).getFileName().toString().matches(files + "|" + OF_DATABASES))
                 .toList();
     }
 

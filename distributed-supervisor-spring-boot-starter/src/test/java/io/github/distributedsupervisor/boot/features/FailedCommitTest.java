@@ -48,6 +48,8 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -324,8 +326,30 @@ class FailedCommitTest {
         }
     }
 
+    /** The scheduler's error handler gets its exceptions. */
+    static class ScheduledCart extends CartChild {
+        ScheduledCart(Table table) {
+            super(table);
+        }
+
+        @Scheduled(fixedDelay = 20)
+        @Transactional
+        public void addGift() {
+            if (lines().equals(List.of("a"))) {
+                add("gift", Fault.DUPLICATE_AT_FIRST);
+            }
+        }
+    }
+
     @EnableResilientMethods
+    @EnableScheduling
     static class Shop {
+        @Bean
+        @Scope("prototype")
+        ScheduledCart scheduled(Table table) {
+            return new ScheduledCart(table);
+        }
+
         @Bean
         Table table(JdbcTemplate jdbc, TransactionTemplate transactions) {
             return new Table(jdbc, transactions);
@@ -533,6 +557,14 @@ class FailedCommitTest {
 
             await().until(() -> shop.supervisor().whereis(name).isEmpty());
             assertThat(table()).containsExactly("a", "order");
+        }
+
+        @Test
+        void scheduledMethodIsTakenBack() {
+            Cart cart = cart(ChildSpec.of(ScheduledCart.class));
+
+            await().untilAsserted(() -> assertLines(cart, "a", "gift"));
+            assertThat(restarts()).isEqualTo(1);
         }
 
         @ParameterizedTest
