@@ -37,9 +37,9 @@ class ArchitectureTest {
     /** The classes that may wait or queue. A bound that users can run into also belongs into docs/limits.md. */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
-            "BrokerListener", // the messages that a listener is handling, until the node ends
             "ChildStoreSchema", // the time limits of the data source, five attempts
             "ClusterTls", // one repeated check of the certificates
+            "ContainerWaits", // the messages that a listener is handling, until the node ends; a silent broker: 5 s
             "DeclaredChildren", // one entry for each child that is not started yet
             "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase
             "Handover", // the work of a job or the stop of a bean, until the node ends

@@ -4,9 +4,14 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
+import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.spi.ChildMailbox;
+import java.io.Serial;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +30,8 @@ import org.springframework.util.ReflectionUtils;
 final class ChildBrokerListeners implements ListenerOwner, SmartInitializingSingleton {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChildBrokerListeners.class);
+
+    private static final String KAFKA_RETRIES = "org.springframework.kafka.retrytopic.";
 
     /** The listeners of the child that this thread creates. */
     private static final ThreadLocal<List<BrokerListener<?>>> COLLECTED = new ThreadLocal<>();
@@ -48,7 +55,41 @@ final class ChildBrokerListeners implements ListenerOwner, SmartInitializingSing
     @Override
     public boolean takes(Object bean, @Nullable Method method, BrokerListener<?> listener) {
         List<BrokerListener<?>> listeners = COLLECTED.get();
-        return listeners != null && bean instanceof Child && listeners.add(listener);
+        if (listeners == null) {
+            return false;
+        }
+        // Spring Kafka adds a listener of its own for the dead-letter topic of each instance
+        boolean ofRetries = !listeners.isEmpty() && bean.getClass().getName().startsWith(KAFKA_RETRIES);
+        return (bean instanceof Child || ofRetries) && listeners.add(listener);
+    }
+
+    /** Lets an instance crash, in turn with its messages, because one of its listeners has failed. */
+    @SuppressWarnings("ReferenceEquality") // a later instance has listeners of its own
+    static void crash(Child instance, ChildMailbox mailbox, String reason) {
+        var unused = mailbox.submit(current -> {
+                    if (current == instance) {
+                        throw new ListenerFailure(reason);
+                    }
+                    return null;
+                })
+                .whenCompleteAsync(
+                        (nothing, refusal) -> {
+                            if (refusal instanceof MailboxFullException) {
+                                crash(instance, mailbox, reason);
+                            }
+                        },
+                        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
+    }
+
+    /** An error, because the answers of a child can include each unchecked exception. */
+    private static final class ListenerFailure extends Error {
+
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        ListenerFailure(String reason) {
+            super(reason);
+        }
     }
 
     @Override

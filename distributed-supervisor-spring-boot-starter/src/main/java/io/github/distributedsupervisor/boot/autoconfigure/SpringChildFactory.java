@@ -166,6 +166,9 @@ final class SpringChildFactory implements ChildFactory {
 
     @Override
     public void attach(Child child, ChildMailbox mailbox) {
+        for (BrokerListener<?> listener : listeners.getOrDefault(child, List.of())) {
+            listener.onFailure(reason -> ChildBrokerListeners.crash(child, mailbox, reason));
+        }
         for (ChildFeature feature : features.obtain()) {
             Runnable end = feature.attach(beanName, child, mailbox);
             if (end != null) {

@@ -12,21 +12,32 @@ final class LifecycleChild implements Child {
 
     private final SmartLifecycle bean;
     private final LifecyclePermit permit;
+    private final Watch watch;
+    private Runnable endWatch = () -> {};
     private boolean started;
 
-    LifecycleChild(SmartLifecycle bean, LifecyclePermit permit) {
+    /** Notices when the bean has stopped by itself, and lets the child crash. */
+    interface Watch {
+
+        /** Called before each start of the bean. Returns what ends the watch. */
+        Runnable begin(ChildContext context);
+    }
+
+    LifecycleChild(SmartLifecycle bean, LifecyclePermit permit, Watch watch) {
+        this.watch = watch;
         this.bean = bean;
         this.permit = permit;
     }
 
     @Override
     public void onStart(ChildContext context) {
-        permit.onChange(() -> context.schedule(Duration.ZERO, this::follow));
-        follow();
+        permit.onChange(() -> context.schedule(Duration.ZERO, () -> follow(context)));
+        follow(context);
     }
 
-    private void follow() {
+    private void follow(ChildContext context) {
         if (!started && permit.gate().enter(this)) {
+            endWatch = watch.begin(context);
             start();
         } else if (started && !permit.gate().isOpen()) {
             stop();
@@ -57,6 +68,7 @@ final class LifecycleChild implements Child {
     /** Waits even when interrupted, because the bean must not start on another node before it has stopped here. */
     private void stop() {
         started = false;
+        endWatch.run();
         try {
             boolean running = bean.isRunning();
             CompletableFuture<Void> stopped = new CompletableFuture<>();

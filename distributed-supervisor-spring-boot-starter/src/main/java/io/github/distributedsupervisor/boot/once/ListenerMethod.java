@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** The listeners of one method with {@link OncePerCluster}, as the lifecycle that its child starts and stops. */
-final class ListenerMethod implements SmartLifecycle {
+final class ListenerMethod implements SmartLifecycle, LifecycleChild.Watch {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final String bean;
@@ -40,6 +41,12 @@ final class ListenerMethod implements SmartLifecycle {
 
     void add(BrokerListener<?> listener) {
         listeners.add(listener);
+    }
+
+    @Override
+    public Runnable begin(ChildContext context) {
+        listeners.forEach(listener -> listener.onFailure(context::stopAbnormally));
+        return () -> {}; // a listener that stops reports nothing
     }
 
     /** Throws an exception when Spring has not offered the listener, which then runs on every node or on none. */

@@ -31,6 +31,7 @@ import java.lang.annotation.Target;
  *
  * <p><b>A listener</b> is a method of a singleton bean with {@code @JmsListener}, {@code @KafkaListener} or
  * {@code @RabbitListener}. Its container runs on one node, and has finished its last message before it starts on another.
+ * A container that stops itself after an error is replaced. One that the application stops or pauses is left alone.
  *
  * <p><b>Quorum.</b> Without {@code distributed-supervisor.min-nodes}, each side of a split network runs the method and
  * starts the bean. With {@code min-nodes: majority} only the larger side does, and with
@@ -60,4 +61,13 @@ public @interface OncePerCluster {
      * @return false by default
      */
     boolean fastFailover() default false;
+
+    /**
+     * For a lifecycle bean: whether it counts as a crash when {@code isRunning()} has been false for one to two seconds.
+     * The bean is then stopped and started again, with growing delays. Otherwise it stays stopped, which lets the
+     * application stop it on purpose, and a warning is logged.
+     *
+     * @return false by default
+     */
+    boolean restartIfStopped() default false;
 }

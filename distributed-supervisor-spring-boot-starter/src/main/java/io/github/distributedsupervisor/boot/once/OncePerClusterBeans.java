@@ -121,7 +121,11 @@ public final class OncePerClusterBeans {
                 bean,
                 new Found(
                         origin,
-                        arguments -> new LifecycleChild(beanFactory.getBean(bean, SmartLifecycle.class), permit),
+                        arguments -> {
+                            SmartLifecycle lifecycle = beanFactory.getBean(bean, SmartLifecycle.class);
+                            return new LifecycleChild(
+                                    lifecycle, permit, new BeanWatch(bean, lifecycle, annotation.restartIfStopped()));
+                        },
                         Shutdown.infinity(),
                         false));
     }
@@ -138,6 +142,11 @@ public final class OncePerClusterBeans {
 
     private void addMethod(String bean, Method method, OncePerCluster annotation) {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
+        if (annotation.restartIfStopped()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " has restartIfStopped, which is only for lifecycle beans.",
+                    "Remove restartIfStopped. A listener that stops after an error is restarted without it.");
+        }
         Set<Scheduled> scheduled =
                 AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
         if (scheduled.isEmpty() && Broker.listens(method)) {
@@ -201,7 +210,11 @@ public final class OncePerClusterBeans {
         add(
                 annotation,
                 name,
-                new Found(origin, arguments -> new LifecycleChild(listener, permit), Shutdown.infinity(), false));
+                new Found(
+                        origin,
+                        arguments -> new LifecycleChild(listener, permit, listener),
+                        Shutdown.infinity(),
+                        false));
     }
 
     /** Takes the listeners of methods with the annotation. */

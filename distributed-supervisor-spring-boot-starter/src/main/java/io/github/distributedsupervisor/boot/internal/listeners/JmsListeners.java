@@ -1,10 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.jms.config.JmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpoint;
@@ -19,7 +16,7 @@ import org.springframework.jms.listener.MessageListenerContainer;
 final class JmsListeners extends JmsListenerEndpointRegistry {
 
     private final ListableBeanFactory beans;
-    private final Map<String, MessageListenerContainer> owned = new ConcurrentHashMap<>();
+    private final OwnedContainers<MessageListenerContainer> owned = new OwnedContainers<>();
 
     JmsListeners(ListableBeanFactory beans) {
         this.beans = beans;
@@ -30,24 +27,12 @@ final class JmsListeners extends JmsListenerEndpointRegistry {
             JmsListenerEndpoint endpoint, JmsListenerContainerFactory<?> factory, boolean startImmediately) {
         var listener = new BrokerListener<>(
                 String.valueOf(endpoint.getId()),
-                () -> createListenerContainer(endpoint, factory),
-                JmsListeners::end,
+                failed -> JmsWatch.of(createListenerContainer(endpoint, factory), failed),
                 owned);
         boolean taken = endpoint instanceof MethodJmsListenerEndpoint annotated
                 && ListenerOwner.offer(beans, annotated.getBean(), annotated.getMethod(), listener);
         if (!taken) {
             super.registerListenerContainer(endpoint, factory, startImmediately);
-        }
-    }
-
-    private static void end(MessageListenerContainer container) {
-        BrokerListener.stopAndWait(container);
-        if (container instanceof DisposableBean disposable) {
-            try {
-                disposable.destroy();
-            } catch (Exception e) {
-                throw new IllegalStateException("cannot release the container", e);
-            }
         }
     }
 
@@ -59,6 +44,6 @@ final class JmsListeners extends JmsListenerEndpointRegistry {
 
     @Override
     public Set<String> getListenerContainerIds() {
-        return BrokerListener.allIds(super.getListenerContainerIds(), owned);
+        return owned.idsWith(super.getListenerContainerIds());
     }
 }

@@ -1,10 +1,15 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
-import java.util.Map;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
@@ -18,7 +23,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 final class KafkaListeners extends KafkaListenerEndpointRegistry {
 
     private final ListableBeanFactory beans;
-    private final Map<String, MessageListenerContainer> owned = new ConcurrentHashMap<>();
+    private final OwnedContainers<MessageListenerContainer> owned = new OwnedContainers<>();
 
     KafkaListeners(ListableBeanFactory beans) {
         this.beans = beans;
@@ -29,8 +34,7 @@ final class KafkaListeners extends KafkaListenerEndpointRegistry {
             KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory, boolean startImmediately) {
         var listener = new BrokerListener<>(
                 String.valueOf(endpoint.getId()),
-                () -> createListenerContainer(endpoint, factory),
-                KafkaListeners::end,
+                failed -> KafkaWatch.of(createListenerContainer(endpoint, factory), failed),
                 owned);
         boolean taken = endpoint instanceof MethodKafkaListenerEndpoint<?, ?> annotated
                 && ListenerOwner.offer(beans, annotated.getBean(), annotated.getMethod(), listener);
@@ -39,9 +43,44 @@ final class KafkaListeners extends KafkaListenerEndpointRegistry {
         }
     }
 
-    private static void end(MessageListenerContainer container) {
-        BrokerListener.stopAndWait(container);
-        container.destroy();
+    @Override
+    public void setApplicationContext(ApplicationContext context) {
+        super.setApplicationContext(context);
+        if (context instanceof ConfigurableApplicationContext configurable) {
+            configurable.addApplicationListener(new RetriesStop(context));
+        }
+    }
+
+    /**
+     * Stops the containers of retry topics before the application's scheduler closes. A record that is not due needs
+     * that scheduler, and would go to the dead-letter topic without it.
+     */
+    private final class RetriesStop implements ApplicationListener<ContextClosedEvent>, Ordered {
+
+        /** Enough for a record that is just being put off. One that has reached the listener needs no scheduler. */
+        private static final Duration PUTTING_OFF = Duration.ofSeconds(1);
+
+        private final ApplicationContext context;
+
+        RetriesStop(ApplicationContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            if (event.getApplicationContext().equals(context)) {
+                List<MessageListenerContainer> retries =
+                        owned.stream().filter(KafkaWatch::readsRetries).toList();
+                retries.forEach(container -> container.stop(() -> {}));
+                ContainerWaits.atMost(
+                        PUTTING_OFF, () -> retries.stream().noneMatch(MessageListenerContainer::isChildRunning));
+            }
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
     }
 
     @Override
@@ -52,6 +91,6 @@ final class KafkaListeners extends KafkaListenerEndpointRegistry {
 
     @Override
     public Set<String> getListenerContainerIds() {
-        return BrokerListener.allIds(super.getListenerContainerIds(), owned);
+        return owned.idsWith(super.getListenerContainerIds());
     }
 }

@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
-import java.util.Map;
+import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener.Watched;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.core.MessageListenerContainer;
-import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.MethodRabbitListenerEndpoint;
 import org.springframework.amqp.rabbit.listener.RabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpoint;
@@ -19,7 +18,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 final class RabbitListeners extends RabbitListenerEndpointRegistry {
 
     private final ListableBeanFactory beans;
-    private final Map<String, MessageListenerContainer> owned = new ConcurrentHashMap<>();
+    private final OwnedContainers<MessageListenerContainer> owned = new OwnedContainers<>();
 
     RabbitListeners(ListableBeanFactory beans) {
         this.beans = beans;
@@ -29,10 +28,7 @@ final class RabbitListeners extends RabbitListenerEndpointRegistry {
     public void registerListenerContainer(
             RabbitListenerEndpoint endpoint, RabbitListenerContainerFactory<?> factory, boolean startImmediately) {
         var listener = new BrokerListener<>(
-                String.valueOf(endpoint.getId()),
-                () -> createListenerContainer(endpoint, factory),
-                RabbitListeners::end,
-                owned);
+                String.valueOf(endpoint.getId()), failed -> create(endpoint, factory, failed), owned);
         boolean taken = endpoint instanceof MethodRabbitListenerEndpoint annotated
                 && ListenerOwner.offer(beans, annotated.getBean(), annotated.getMethod(), listener);
         if (!taken) {
@@ -40,16 +36,13 @@ final class RabbitListeners extends RabbitListenerEndpointRegistry {
         }
     }
 
-    private static void end(MessageListenerContainer container) {
-        if (container instanceof AbstractMessageListenerContainer usual) {
-            // by default, it goes on with all messages that it has fetched ahead, and waits only five seconds for them
-            usual.setForceStop(true);
-            usual.setShutdownTimeout(Integer.MAX_VALUE);
-            usual.stop();
-            usual.destroy();
-        } else {
-            BrokerListener.stopAndWait(container);
-        }
+    /** The watch must come between the creation of the container and its initialization. */
+    private Watched<MessageListenerContainer> create(
+            RabbitListenerEndpoint endpoint, RabbitListenerContainerFactory<?> factory, Consumer<String> failed) {
+        MessageListenerContainer container = factory.createListenerContainer(endpoint);
+        Watched<MessageListenerContainer> watched = RabbitWatch.of(container, failed);
+        container.afterPropertiesSet();
+        return watched;
     }
 
     @Override
@@ -60,6 +53,6 @@ final class RabbitListeners extends RabbitListenerEndpointRegistry {
 
     @Override
     public Set<String> getListenerContainerIds() {
-        return BrokerListener.allIds(super.getListenerContainerIds(), owned);
+        return owned.idsWith(super.getListenerContainerIds());
     }
 }
