@@ -3,7 +3,10 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
@@ -33,20 +36,27 @@ final class ChildMethodWarnings implements SmartInitializingSingleton {
     @Override
     public void afterSingletonsInstantiated() {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
-            String name = ChildSpec.typeOf(entry.childClass());
-            if (name.contains("${")) {
-                LOGGER.warn(
-                        "The type of {} is the text '{}'. A placeholder is not resolved there, because the type is"
-                                + " stored and must be the same on all nodes. Write the type itself.",
-                        entry.childClass().getName(),
-                        name);
-            }
+            checkType(entry.childClass());
             ClassUtils.getAllInterfacesForClassAsSet(entry.childClass()).stream()
                     .flatMap(type -> Arrays.stream(type.getMethods()))
                     .filter(method -> !WITHOUT_CALLERS.contains(method.getDeclaringClass()) && !method.isSynthetic())
                     .distinct()
                     .forEach(method -> check(entry.childClass(), method));
         }
+    }
+
+    private void checkType(Class<? extends Child> child) {
+        String type = ChildSpec.typeOf(child);
+        if (!type.contains("${")) {
+            return;
+        }
+        String description = "The type of " + child.getName() + " is the text '" + type + "'. A placeholder is not"
+                + " resolved there, because the type is stored and must be the same on all nodes.";
+        if (Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
+                .includes(Defaults.V0_4)) {
+            throw new InvalidSupervisorSetupException(description, "Write the type itself in @SupervisedChild.");
+        }
+        LOGGER.warn("{} Write the type itself.", description);
     }
 
     private void check(Class<?> child, Method method) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -44,7 +44,7 @@ final class ChildSchedules implements ChildFeature, SchedulingConfigurer, SmartI
         return schedules.computeIfAbsent(
                 childClass,
                 type -> beanFactory.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)
-                        ? ChildSchedule.allOf(type, new EmbeddedValueResolver(beanFactory))
+                        ? ChildSchedule.allOf(type, Placeholders.explaining(beanFactory))
                         : List.of());
     }
 

@@ -1,8 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.UnresolvedProperties;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,6 +43,7 @@ final class SettingsInitializer implements ApplicationContextInitializer<Configu
     /** A condition takes each text other than "true" for false, also "yes", "on", an empty text and a typo. */
     private static void spellOutSwitches(ConfigurableEnvironment environment) {
         Binder binder = Binder.get(environment);
+        BindHandler explaining = UnresolvedProperties.explainingFailures(BindHandler.DEFAULT, environment);
         Map<String, Object> spelled = new LinkedHashMap<>();
         SWITCHES.forEach((name, usual) -> binder.bind(name, String.class).ifBound(text -> {
             if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
@@ -47,7 +51,8 @@ final class SettingsInitializer implements ApplicationContextInitializer<Configu
                         name,
                         text.isBlank()
                                 ? usual
-                                : binder.bind(name, Boolean.class).get());
+                                : binder.bind(name, Bindable.of(Boolean.class), explaining)
+                                        .get());
             }
         }));
         if (!spelled.isEmpty()) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.ChildTransaction;
@@ -59,7 +60,8 @@ final class SpringChildFactory implements ChildFactory {
             ConfigurableListableBeanFactory beanFactory, String beanName, Class<? extends Child> childClass) {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
-        this.idleTimes = new IdleTimes(childClass, beanFactory::resolveEmbeddedValue);
+        this.idleTimes =
+                new IdleTimes(childClass, Placeholders.explaining(beanFactory::resolveEmbeddedValue, beanFactory));
         this.parameters = new ChildParameters(beanFactory, beanName);
         this.features = SingletonSupplier.of(() -> List.copyOf(
                 beanFactory.getBeansOfType(ChildFeature.class, false, false).values()));

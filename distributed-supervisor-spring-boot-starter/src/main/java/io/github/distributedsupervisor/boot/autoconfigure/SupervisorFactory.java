@@ -221,7 +221,10 @@ class SupervisorFactory {
     }
 
     private ChildDeclarations declarations(String bean) {
-        ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(beans.specs(bean));
+        var specs = beans.specs(bean);
+        SpecPlaceholders.check(
+                specs, environment, Defaults.parse(propertiesOf(bean).defaults()));
+        ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(specs);
         if (first.supervisors().containsKey(bean)) {
             return declarations.properties(
                     FurtherSupervisors.childrenOf(bean, environment),

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.settings.UnresolvedProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -47,7 +48,8 @@ class SupervisorHazelcastAutoConfiguration {
 
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor supervisorEmptyValues(Environment environment) {
-        return handler -> new EmptyValues(handler, PropertyNames.ROOT, environment);
+        return handler ->
+                new UnresolvedProperties(new EmptyValues(handler, PropertyNames.ROOT, environment), environment);
     }
 
     @Bean

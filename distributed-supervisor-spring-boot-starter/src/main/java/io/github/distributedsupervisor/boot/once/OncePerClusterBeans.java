@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -25,7 +26,6 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
@@ -41,6 +41,7 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.util.StringValueResolver;
 
 /**
  * Finds the methods and beans with {@link OncePerCluster}, and declares a child for each. Each child has its own type,
@@ -238,7 +239,7 @@ public final class OncePerClusterBeans {
     }
 
     private List<Schedule> schedules(String bean, Method method, Set<Scheduled> scheduled, String origin) {
-        EmbeddedValueResolver placeholders = new EmbeddedValueResolver(beanFactory);
+        StringValueResolver placeholders = Placeholders.explaining(beanFactory);
         Runnable call = new ScheduledMethod(beanFactory, bean, method);
         try {
             return scheduled.stream()
@@ -259,7 +260,7 @@ public final class OncePerClusterBeans {
         }
         String name;
         try {
-            String given = new EmbeddedValueResolver(beanFactory).resolveStringValue(annotation.value());
+            String given = Placeholders.explaining(beanFactory).resolveStringValue(annotation.value());
             name = StringUtils.hasText(given) ? given : defaultName;
             ChildSpec.of(TYPE).name(name); // checks it
         } catch (IllegalArgumentException e) {

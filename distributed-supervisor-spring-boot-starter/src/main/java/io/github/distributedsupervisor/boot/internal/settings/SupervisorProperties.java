@@ -141,7 +141,8 @@ public record SupervisorProperties(
                 .bindOrCreate(
                         PropertyNames.ROOT,
                         Bindable.of(SupervisorProperties.class),
-                        new EmptyValues(handler, PropertyNames.ROOT, environment));
+                        UnresolvedProperties.explainingFailures(
+                                new EmptyValues(handler, PropertyNames.ROOT, environment), environment));
     }
 
     /**
