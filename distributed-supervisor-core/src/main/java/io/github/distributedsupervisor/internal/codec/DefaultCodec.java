@@ -193,6 +193,7 @@ public final class DefaultCodec implements StateCodec, FormerNames {
     private Decoded decodeEarlier(byte[] bytes, Changes changes) {
         List<String> problems = new ArrayList<>();
         Object value = earlier.decode(bytes, (type, fields) -> checkEarlier(type, fields, problems, changes));
+        DeclaredTypes.require(value);
         return new Decoded(value, problems.isEmpty() ? null : problems.get(0));
     }
 

@@ -26,7 +26,10 @@ public final class ForyMessageCodec implements MessageCodec {
     private static final int DEEPEST = 100;
 
     private final AllowedTypes allowedTypes;
-    private final ThreadSafeFory fory;
+    private final ThreadSafeFory reader;
+    /** A Fory that has read an earlier version of a class would describe the elements that it writes by that version. */
+    private final ThreadSafeFory writer;
+
     private final ClassValue<Boolean> alwaysAllowed = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -37,8 +40,15 @@ public final class ForyMessageCodec implements MessageCodec {
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
         this.allowedTypes = new AllowedTypes(packages);
-        this.fory = builder(classLoader, allowedTypes).withRefTracking(false).buildThreadLocalFory();
-        fory.registerCallback(each -> refuseOthers(each, allowedTypes));
+        this.reader = newFory(classLoader, allowedTypes);
+        this.writer = newFory(classLoader, allowedTypes);
+    }
+
+    private static ThreadSafeFory newFory(ClassLoader classLoader, AllowedTypes allowed) {
+        ThreadSafeFory fory =
+                builder(classLoader, allowed).withRefTracking(false).buildThreadLocalFory();
+        fory.registerCallback(each -> refuseOthers(each, allowed));
+        return fory;
     }
 
     /** The settings that all formats share. Call {@link #refuseOthers} with what it builds. */
@@ -70,9 +80,9 @@ public final class ForyMessageCodec implements MessageCodec {
             throw new InvalidMessageException(Refusals.ofClass(value.getClass().getName()), null);
         }
         try {
-            return fory.serialize(value);
+            return writer.serialize(value);
         } catch (Throwable e) {
-            fory.execute(each -> {
+            writer.execute(each -> {
                 each.getWriteContext().getGenerics().reset(); // Fory would apply them to the next value
                 return null;
             });
@@ -115,7 +125,7 @@ public final class ForyMessageCodec implements MessageCodec {
         try {
             return SimpleValues.isOne(bytes)
                     ? SimpleValues.decode(bytes)
-                    : fory.execute(each -> read(each, bytes, check));
+                    : reader.execute(each -> read(each, bytes, check));
         } catch (Throwable e) {
             rethrowIfFatal(e);
             throw new InvalidMessageException("cannot decode a message: " + Refusals.reasonOf(e), e);
