@@ -20,6 +20,7 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
                 "com.zaxxer.hikari.HikariCredentialsProvider",
                 "com.zaxxer.hikari.util.Credentials",
                 "com.zaxxer.hikari.pool.HikariPool",
+                "org.postgresql.util.PSQLException",
                 "org.postgresql.util.PSQLWarning",
                 "org.postgresql.util.ServerErrorMessage",
                 "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource")) {

@@ -5,18 +5,23 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
+import io.github.distributedsupervisor.boot.internal.store.Indexes;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -26,6 +31,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,7 +41,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({DistributedSupervisor.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
 @ConditionalOnProperty(name = "distributed-supervisor.store.type", havingValue = "jdbc")
-@ConditionalOnSingleCandidate(DataSource.class)
+@Conditional(SupervisorStoreAutoConfiguration.HasDataSource.class)
 @EnableConfigurationProperties(SupervisorProperties.class)
 @ImportRuntimeHints(StoreRuntimeHints.class)
 class SupervisorStoreAutoConfiguration {
@@ -43,14 +49,20 @@ class SupervisorStoreAutoConfiguration {
     private final DataSource dataSource;
     private final boolean onlyForStore;
 
-    SupervisorStoreAutoConfiguration(DataSource ofApplication, BeanFactory beanFactory) {
+    SupervisorStoreAutoConfiguration(ObjectProvider<DataSource> ofApplication, BeanFactory beanFactory) {
         this.onlyForStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN);
-        this.dataSource =
-                onlyForStore ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class) : ofApplication;
+        this.dataSource = onlyForStore
+                ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class)
+                : ofApplication.getObject();
     }
 
     @Bean
     ChildStoreSchema childStoreSchema(SupervisorProperties properties) {
+        if (properties.cluster().type() == ClusterType.DATABASE) {
+            SupportedDatabases.requireForMode(dataSource); // before anyone is told to write a script for the table
+        } else {
+            SupportedDatabases.warnForStore(dataSource);
+        }
         return new ChildStoreSchema(dataSource, properties.store());
     }
 
@@ -76,14 +88,20 @@ class SupervisorStoreAutoConfiguration {
             Environment environment) {
         VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         schema.requireTable();
-        String table = properties.store().table();
+        database.requireVisibleCommits();
+        Tables tables = new Tables(properties.store().table());
         Statements statements = database.statements();
         if (properties.cluster().type() == ClusterType.DATABASE) {
-            return databaseMode.stores();
+            ChildStores stores = databaseMode.stores();
+            new Indexes(dataSource, statements, tables)
+                    .check(
+                            properties.store().initializeSchema(),
+                            properties.cluster().records());
+            return stores;
         }
         return (cluster, supervisor) -> {
             Owner owner = new Owner(cluster, supervisor);
-            new ModeSwitch(dataSource, statements, new Tables(table), owner).refuseListedNodes();
+            new ModeSwitch(dataSource, statements, tables, owner).refuseListedNodes();
             return database.childrenOf(owner);
         };
     }
@@ -107,6 +125,19 @@ class SupervisorStoreAutoConfiguration {
     @Bean
     static HazelcastDependsOnStore hazelcastDependsOnStore() {
         return new HazelcastDependsOnStore();
+    }
+
+    static final class HasDataSource extends AnyNestedCondition {
+
+        HasDataSource() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnSingleCandidate(DataSource.class)
+        static final class OfApplication {}
+
+        @ConditionalOnBean(name = StoreDatabase.DATA_SOURCE_BEAN)
+        static final class OnlyForStore {}
     }
 
     static final class HazelcastDependsOnStore extends AbstractDependsOnBeanFactoryPostProcessor {

@@ -90,6 +90,20 @@ class ChildStoreSchemaTest {
                         }));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Oracle, never", "Microsoft SQL Server, always", "HSQL Database Engine, embedded"})
+    void databaseModeNamesItsDatabasesBeforeItAsksForATable(String product, String mode) {
+        on(product, mode)
+                .withPropertyValues(
+                        "distributed-supervisor.cluster.type=database", "distributed-supervisor.cluster.name=shop")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .isInstanceOf(InvalidSupervisorSetupException.class)
+                        .hasMessageContaining(
+                                "works with PostgreSQL, MariaDB, MySQL and H2, but the database is " + product));
+    }
+
     @Test
     void waitsForProcessesThatOpenTheSameH2File() {
         AtomicInteger attempts = new AtomicInteger();

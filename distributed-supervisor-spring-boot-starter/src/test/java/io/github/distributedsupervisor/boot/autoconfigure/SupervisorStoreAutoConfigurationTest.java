@@ -13,6 +13,9 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -64,6 +67,30 @@ class SupervisorStoreAutoConfigurationTest {
                         .isInstanceOfSatisfying(
                                 InvalidSupervisorSetupException.class,
                                 failure -> assertThat(failure.action()).contains("@Primary")));
+    }
+
+    /** Beside R2DBC, Spring Boot makes no DataSource. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void dataSourceOfTheStoreIsEnough(int others) {
+        TestDatabase database = TestDatabase.inMemory();
+        ApplicationContextRunner application = SupervisorRunner.create(SupervisorStoreAutoConfiguration.class)
+                .withPropertyValues(database.mode("shop"))
+                .withPropertyValues("distributed-supervisor.cluster.records=database")
+                .withBean(
+                        "supervisorStoreDataSource",
+                        DataSource.class,
+                        database::unpooled,
+                        definition -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false));
+        for (int i = 0; i < others; i++) {
+            application = application.withBean("other" + i, HikariDataSource.class, HikariDataSource::new);
+        }
+
+        application.run(context -> {
+            assertThat(context).hasSingleBean(DistributedSupervisor.class);
+            assertThat(database.sql().queryForList("SELECT address FROM supervisor_member"))
+                    .hasSize(1);
+        });
     }
 
     @Test

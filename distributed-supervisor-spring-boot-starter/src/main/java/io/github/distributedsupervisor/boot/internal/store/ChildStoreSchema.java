@@ -100,10 +100,7 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
                 return;
             } catch (ScriptStatementFailedException e) {
                 if (whyNoTable() == null) {
-                    LOGGER.info(
-                            "The table '{}' exists, although its script has failed here: {}",
-                            store.table(),
-                            NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+                    reportDespiteTable(e);
                     return;
                 }
                 if (attempt == ATTEMPTS) {
@@ -111,6 +108,21 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             }
+        }
+    }
+
+    /** The first statement is usually the one for the table. A later one may be for an index, which is then missing. */
+    private void reportDespiteTable(ScriptStatementFailedException failure) {
+        String cause = NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
+        if (String.valueOf(failure.getMessage()).contains("statement #1 ")) {
+            LOGGER.info("The table '{}' exists, although its script has failed here: {}", store.table(), cause);
+        } else {
+            LOGGER.warn(
+                    "The table '{}' exists, but its script has not run to its end. {}. Cause: {}. Run the rest"
+                            + " yourself, or correct the script in distributed-supervisor.store.schema.",
+                    store.table(),
+                    failure.getMessage(),
+                    cause);
         }
     }
 

@@ -32,15 +32,8 @@ public final class ClusterSchema {
     private ClusterSchema() {}
 
     public static void prepare(DataSource dataSource, Tables tables, InitializeSchema mode, RecordPlace records) {
-        String product = FirstConnection.to(dataSource).product();
-        Dialect dialect = Dialect.ofProduct(product)
-                .orElseThrow(() -> new InvalidSupervisorSetupException(
-                        ClusterType.IS_DATABASE
-                                + ", which works with PostgreSQL, MariaDB, MySQL and H2, but the database" + " is "
-                                + product + ".",
-                        "Use one of these for the store, or remove distributed-supervisor.cluster.type."));
-        boolean create = mode == InitializeSchema.ALWAYS
-                || (mode == InitializeSchema.EMBEDDED && EmbeddedDatabaseConnection.isEmbedded(dataSource));
+        Dialect dialect = SupportedDatabases.requireForMode(dataSource);
+        boolean create = mayCreate(dataSource, mode);
         DataAccessException why = require(
                 () -> whyMissing(dataSource, tables),
                 create,
@@ -61,8 +54,13 @@ public final class ClusterSchema {
         }
     }
 
+    static boolean mayCreate(DataSource dataSource, InitializeSchema mode) {
+        return mode == InitializeSchema.ALWAYS
+                || (mode == InitializeSchema.EMBEDDED && EmbeddedDatabaseConnection.isEmbedded(dataSource));
+    }
+
     private static void prepareRows(DataSource dataSource, Tables tables, String script, boolean create) {
-        String indexes = tables.child().substring(tables.prefix().length());
+        String indexes = tables.childWithoutSchema();
         UnaryOperator<String> names = sql -> DEFAULT_TABLE
                 .matcher(sql)
                 .replaceAll(found ->

@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,8 @@ import org.springframework.core.NestedExceptionUtils;
 final class Connector {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Connector.class);
+
+    private static final long COMPARE_USER_MILLIS = 1_000;
 
     private final DataSource given;
     private final boolean onlyForStore;
@@ -57,7 +62,9 @@ final class Connector {
             }
             boolean same =
                     FirstConnection.to(inner).equals(FirstConnection.to(given)) && usual.equals(placeOfLogin(inner));
-            return same ? null : "its DataSource changes the database, user or schema of the connections of its pool";
+            return same
+                    ? null
+                    : "its DataSource changes the database, user, role or schema of the connections of its pool";
         } catch (SQLException | RuntimeException e) {
             return "a direct connection has failed: " + NestedExceptionUtils.getMostSpecificCause(e);
         }
@@ -84,10 +91,33 @@ final class Connector {
     /** What decides which table a name means. A provider of credentials may issue another user for each login. */
     private List<@Nullable String> placeOf(Connection connection) throws SQLException {
         boolean anyUser = login != null && login.hasProvider();
+        String user = connection.getMetaData().getUserName();
+        String role = roleOf(connection);
         return Arrays.asList(
-                anyUser ? null : connection.getMetaData().getUserName(),
+                anyUser ? null : user,
+                Objects.equals(role, user) ? null : role,
                 connection.getCatalog(),
-                connection.getSchema());
+                dialect == Dialect.POSTGRESQL ? ask(connection, "current_schemas(false)") : connection.getSchema());
+    }
+
+    /** A driver reports the user of the login, also after {@code SET ROLE}. */
+    private @Nullable String roleOf(Connection connection) throws SQLException {
+        if (dialect == Dialect.POSTGRESQL) {
+            return ask(connection, "current_user");
+        }
+        try {
+            return dialect == Dialect.MYSQL ? ask(connection, "CURRENT_ROLE()") : null;
+        } catch (SQLException e) {
+            LOGGER.debug("The database has no roles", e);
+            return null;
+        }
+    }
+
+    private static @Nullable String ask(Connection connection, String expression) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet answer = statement.executeQuery("SELECT " + expression)) {
+            return answer.next() ? answer.getString(1) : null;
+        }
     }
 
     /** The connection of the first login, so that the start needs no second one. */
@@ -106,13 +136,29 @@ final class Connector {
         return login == null || onlyForStore;
     }
 
-    /** After this time a connection is replaced, because credentials expire and addresses change. */
-    long lifetimeMillis() {
-        return login == null ? Long.MAX_VALUE : login.lifetimeMillis();
+    /** False when a connection is to be replaced, because credentials expire and addresses change. */
+    boolean isCurrent(Link link) {
+        if (login == null || link.borrowed) {
+            return true;
+        }
+        if (StoreConnections.millisSince(link.openedNanos) >= login.lifetimeMillis()) {
+            return false;
+        }
+        if (StoreConnections.millisSince(link.comparedNanos) < COMPARE_USER_MILLIS) {
+            return true;
+        }
+        link.comparedNanos = System.nanoTime();
+        return Objects.equals(link.userOfPool, login.user());
     }
 
     Link open() throws SQLException {
-        return login == null ? borrow() : new Link(login.connect(), false, dialect);
+        if (login == null) {
+            return borrow();
+        }
+        String user = login.user();
+        Link link = new Link(login.connect(), false, dialect);
+        link.userOfPool = user;
+        return link;
     }
 
     Link borrow() throws SQLException {

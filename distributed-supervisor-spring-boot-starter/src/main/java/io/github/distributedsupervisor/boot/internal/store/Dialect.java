@@ -44,6 +44,11 @@ public enum Dialect {
         return now;
     }
 
+    /** Ends a query. H2 knows {@code LIMIT} only in some of its modes. */
+    String limit(int rows) {
+        return this == H2 ? " FETCH FIRST " + rows + " ROWS ONLY" : " LIMIT " + rows;
+    }
+
     /**
      * Ends an INSERT. On PostgreSQL, the statement then fails while a dump is loaded, which creates the key last. A row of
      * this node beside that of the dump would make the restore fail.

@@ -65,8 +65,9 @@ public class JdbcChildStore implements BatchStore {
     /** Reads page by page, so that each statement is short. Portable SQL has no limit, and reads all at once. */
     @Override
     public Map<String, Version> versions() {
-        boolean paged = statements.dialect() != null;
-        String limit = paged ? " ORDER BY cluster_name, supervisor_name, child_name LIMIT " + PAGE : "";
+        Dialect dialect = statements.dialect();
+        String limit =
+                dialect == null ? "" : " ORDER BY cluster_name, supervisor_name, child_name" + dialect.limit(PAGE);
         Map<String, Version> versions = new HashMap<>();
         List<String> last = List.of();
         while (true) {
@@ -74,7 +75,7 @@ public class JdbcChildStore implements BatchStore {
             List<Map.Entry<String, Version>> page =
                     statements.of(Purpose.READ).query(sql, (row, number) -> versionIn(row), owner.key(), last);
             versions.putAll(toMap(page));
-            if (!paged || page.size() < PAGE) {
+            if (dialect == null || page.size() < PAGE) {
                 return versions;
             }
             last = List.of(page.get(PAGE - 1).getKey());
@@ -117,7 +118,7 @@ public class JdbcChildStore implements BatchStore {
         if (runner.dialect() == Dialect.POSTGRESQL && names.size() > 1) {
             // with IN, it reads all rows of a supervisor that its statistics do not know yet; OFFSET keeps one lookup
             // for each name
-            String sql = "SELECT c.* FROM unnest(?) AS n (wanted), LATERAL (" + select + Owner.WHERE
+            String sql = "SELECT c.* FROM unnest(?::text[]) AS n (wanted), LATERAL (" + select + Owner.WHERE
                     + " AND child_name = wanted OFFSET 0) c";
             return toMap(runner.query(
                     sql, mapper, new Statements.ArrayOf("text", names.toArray(String[]::new)), owner.key()));

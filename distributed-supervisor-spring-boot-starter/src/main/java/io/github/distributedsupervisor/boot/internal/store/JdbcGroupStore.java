@@ -15,12 +15,14 @@ final class JdbcGroupStore implements GroupStore {
     private static final String VALUES = "term, beat, nodes, wait_millis, lease_millis, tolerance_millis";
     private static final String SAME_CHANGE = Owner.WHERE + " AND term = ? AND nodes = ?";
 
+    private final Statements statements;
     private final Statements.Runner runner;
     private final Dialect dialect;
     private final Tables tables;
     private final Owner owner;
 
     JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
+        this.statements = statements;
         this.runner = statements.of(Purpose.MEMBERSHIP, seconds);
         this.dialect = Objects.requireNonNull(statements.dialect());
         this.tables = tables;
@@ -35,8 +37,8 @@ final class JdbcGroupStore implements GroupStore {
                 .orElse(Group.NONE);
     }
 
-    private static Group group(ResultSet row) throws SQLException {
-        String list = row.getString(3);
+    private Group group(ResultSet row) throws SQLException {
+        String list = statements.textIn(row, 3);
         Group group = Group.of(row.getLong(1), row.getLong(2), list, row.getLong(4), row.getLong(5), row.getLong(6));
         if (!group.list().equals(list)) {
             // no change would ever match it
@@ -89,7 +91,7 @@ final class JdbcGroupStore implements GroupStore {
 
     @Override
     public boolean hasChildren() {
-        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " LIMIT 1";
+        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + dialect.limit(1);
         return runner.exists(sql, owner.key());
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.springframework.jdbc.core.RowMapper;
 
@@ -26,6 +27,7 @@ final class JdbcRowTable implements RowTable {
     private final Statements statements;
     private final Owner owner;
     private final String table;
+    private final Dialect dialect;
     private final boolean postgres;
 
     JdbcRowTable(OwnedRowWrites writes) {
@@ -33,7 +35,8 @@ final class JdbcRowTable implements RowTable {
         this.statements = writes.statements();
         this.owner = writes.owner();
         this.table = writes.tables().child();
-        this.postgres = statements.dialect() == Dialect.POSTGRESQL;
+        this.dialect = Objects.requireNonNull(statements.dialect());
+        this.postgres = dialect == Dialect.POSTGRESQL;
     }
 
     @Override
@@ -58,7 +61,7 @@ final class JdbcRowTable implements RowTable {
                 + (postgres
                         ? "due_at >= 0 AND (due_at, child_name) > (?, ?)"
                         : "due_at >= ? AND (due_at > ? OR child_name > ?)")
-                + " ORDER BY phase, cluster_name, supervisor_name, due_at, child_name LIMIT " + limit;
+                + " ORDER BY phase, cluster_name, supervisor_name, due_at, child_name" + dialect.limit(limit);
         return statements
                 .of(Purpose.READ)
                 .query(
@@ -158,7 +161,7 @@ final class JdbcRowTable implements RowTable {
         String rows = "SELECT " + name + " AS child_name, child_type FROM " + table + Owner.WHERE
                 + (postgres ? " AND phase" : " AND UPPER(phase)") + " = 'PASSIVE' AND "
                 + String.join(" AND ", conditions.keySet()) + " ORDER BY cluster_name, supervisor_name, " + name
-                + " LIMIT " + limit;
+                + dialect.limit(limit);
         return statements
                 .of(Purpose.READ, SEARCH_SECONDS)
                 .query(query.replace("#", rows), mapper, owner.key(), List.copyOf(conditions.values()));

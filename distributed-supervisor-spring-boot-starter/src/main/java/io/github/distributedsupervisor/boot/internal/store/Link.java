@@ -25,6 +25,12 @@ final class Link {
     final long openedNanos = System.nanoTime();
     long idleSinceNanos = openedNanos;
 
+    /** The user that the application's pool had at the login, and when that was last compared. */
+    @Nullable
+    String userOfPool;
+
+    long comparedNanos = openedNanos;
+
     private final boolean usualAutoCommit;
     private final int usualTimeout;
     private @Nullable String usualLockLimits;
@@ -36,6 +42,12 @@ final class Link {
         try {
             this.usualTimeout = timeoutOf(connection);
             this.usualAutoCommit = connection.getAutoCommit();
+            if (dialect == Dialect.MYSQL) {
+                // The driver may skip a change to what it takes for the current mode, although the server or an
+                // initial statement has chosen the other. A real change also commits a transaction that these began.
+                limitAnswers(Purpose.READ.seconds * 1_000);
+                connection.setAutoCommit(false);
+            }
             connection.setAutoCommit(true);
             if (dialect == Dialect.MYSQL) {
                 limitLocks();
@@ -55,7 +67,6 @@ final class Link {
     }
 
     private void limitLocks() throws SQLException {
-        limitAnswers(Purpose.READ.seconds * 1_000);
         try (Statement statement = connection.createStatement();
                 ResultSet usual = statement.executeQuery("SELECT @@lock_wait_timeout, @@innodb_lock_wait_timeout")) {
             usual.next();

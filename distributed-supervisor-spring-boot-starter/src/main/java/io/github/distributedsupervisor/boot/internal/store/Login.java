@@ -34,18 +34,25 @@ final class Login {
     private static final Pattern SEVERAL_HOSTS =
             Pattern.compile("(jdbc:(?!aws-wrapper)[\\w:-]*postgresql://)([^/?]+,[^/?]+)(.*)");
 
-    private final DataSource source;
+    private final DataSource given;
+    private final DataSource firstSource;
     private final long lifetimeMillis;
     private volatile int lastHost;
 
-    private Login(DataSource source) {
-        this.source = source;
+    private Login(DataSource given, DataSource source) {
+        this.given = given;
+        this.firstSource = source;
         this.lifetimeMillis =
                 value(settingsOf(source), "maxLifetime") instanceof Long millis && millis > 0 ? millis : Long.MAX_VALUE;
     }
 
     /** Returns null unless all settings of the connections are known. */
     static @Nullable Login like(DataSource given) throws SQLException {
+        DataSource source = unwrap(given);
+        return source == null ? null : new Login(given, source);
+    }
+
+    private static @Nullable DataSource unwrap(DataSource given) throws SQLException {
         if (given.isWrapperFor(AbstractRoutingDataSource.class)) {
             return null;
         }
@@ -53,16 +60,26 @@ final class Login {
         if (ClassUtils.isPresent(HIKARI, loader)
                 && DataSourceUnwrapper.unwrap(given, ClassUtils.resolveClassName(HIKARI, loader))
                         instanceof DataSource hikari) {
-            return new Login(hikari);
+            return hikari;
         }
         return given.isWrapperFor(AbstractDriverBasedDataSource.class)
-                ? new Login(given.unwrap(AbstractDriverBasedDataSource.class))
+                ? given.unwrap(AbstractDriverBasedDataSource.class)
                 : null;
     }
 
-    /** The data source without its wrappers. */
-    DataSource source() {
-        return source;
+    /** The data source without its wrappers. An application may put another pool behind them, with another user. */
+    DataSource source() throws SQLException {
+        return Objects.requireNonNullElse(unwrap(given), firstSource);
+    }
+
+    /** The user that the pool is set to; null when it is unknown. Asks no provider, which might issue a new one. */
+    @Nullable
+    String user() {
+        try {
+            return text(settingsOf(source()), "username");
+        } catch (SQLException | RuntimeException e) {
+            return null;
+        }
     }
 
     long lifetimeMillis() {
@@ -70,11 +87,11 @@ final class Login {
     }
 
     boolean hasProvider() {
-        return value(settingsOf(source), "credentialsProvider") != null;
+        return value(settingsOf(firstSource), "credentialsProvider") != null;
     }
 
     Connection connect() throws SQLException {
-        BeanWrapper settings = settingsOf(source);
+        BeanWrapper settings = settingsOf(source());
         BeanWrapper credentials = credentialsOf(settings);
         Connection connection = open(settings, text(credentials, "username"), text(credentials, "password"));
         try {
@@ -97,7 +114,7 @@ final class Login {
 
     private Connection open(BeanWrapper settings, @Nullable String user, @Nullable String password)
             throws SQLException {
-        boolean pool = !(source instanceof AbstractDriverBasedDataSource);
+        boolean pool = !(settings.getWrappedInstance() instanceof AbstractDriverBasedDataSource);
         String url = text(settings, pool ? "jdbcUrl" : "url");
         if (url == null || value(settings, "dataSourceClassName") != null || value(settings, "dataSource") != null) {
             DataSource driver = (DataSource)

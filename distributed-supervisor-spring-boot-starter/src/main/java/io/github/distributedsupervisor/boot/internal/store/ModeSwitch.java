@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.internal.group.Group;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,7 @@ public final class ModeSwitch {
         if (lists.contains("")) {
             statements
                     .of(Purpose.WRITE)
-                    .write("DELETE FROM " + tables.group() + Owner.WHERE + " AND nodes = ''", owner.key());
+                    .write("DELETE FROM " + tables.group() + Owner.WHERE + " AND nodes = ?", owner.key(), "");
             lists = lists();
         }
         if (!lists.isEmpty() && !lists.contains("")) {
@@ -71,7 +72,7 @@ public final class ModeSwitch {
                     "The supervisor '" + owner.supervisor() + "' of the cluster '" + owner.cluster()
                             + "' uses distributed-supervisor.cluster.records=database, and this node does not have that setting.",
                     "Set it here too, with cluster.type=database. To go back to records in memory, make sure that all children fit into the heap, stop all nodes, and run: UPDATE "
-                            + tables.group() + " SET nodes = ''" + whereOwn());
+                            + tables.group() + " SET nodes = " + literal(statements.emptyText()) + whereOwn());
         }
     }
 
@@ -90,7 +91,7 @@ public final class ModeSwitch {
 
     private List<String> lists() {
         String sql = "SELECT nodes FROM " + tables.group() + Owner.WHERE;
-        return jdbc.query(sql, (row, number) -> row.getString(1), owner.cluster(), owner.supervisor());
+        return jdbc.query(sql, (row, number) -> statements.textIn(row, 1), owner.cluster(), owner.supervisor());
     }
 
     /** For the first node in the database mode: warns when the children were stored under another cluster name. */
@@ -112,7 +113,8 @@ public final class ModeSwitch {
     }
 
     private boolean hasChildren(String cluster) {
-        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " LIMIT 1";
+        String sql = "SELECT 1 FROM " + tables.child() + Owner.WHERE
+                + Objects.requireNonNull(statements.dialect()).limit(1);
         return !jdbc.queryForList(sql, cluster, owner.supervisor()).isEmpty();
     }
 

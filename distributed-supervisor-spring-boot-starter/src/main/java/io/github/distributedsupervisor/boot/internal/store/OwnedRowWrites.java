@@ -27,8 +27,9 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
      * Each row brings its whole key. With the owner as a constant, PostgreSQL may read all its rows for the join, if the statistics do
      * not know it yet. The order keeps two batches from locking rows crosswise.
      */
-    private static final String BATCH = "(SELECT * FROM unnest(?, ?, ?, " + each("?")
-            + ", ?, ?, ?) WITH ORDINALITY AS n (new_cluster, new_supervisor, new_name, " + each("new_#")
+    private static final String BATCH = "(SELECT * FROM unnest(?::text[], ?::text[], " + RowSaves.ARRAYS
+            + ", ?::int8[], ?::int8[], ?::int8[], ?::int8[]) WITH ORDINALITY AS n (new_cluster, new_supervisor, new_name, "
+            + each("new_#")
             + ", old_incarnation, old_revision, old_term, place) ORDER BY new_name) b";
 
     private static final String COVERS = " AND incarnation <= new_incarnation AND revision <= new_revision";

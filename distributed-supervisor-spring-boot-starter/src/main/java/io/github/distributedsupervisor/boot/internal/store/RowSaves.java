@@ -25,6 +25,10 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
     static final String KEY = "cluster_name, supervisor_name, child_name";
     private static final List<String> COLUMNS =
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation");
+
+    /** The parameters for {@link #arraysOf}. With {@code preferQueryMode=simple}, the driver sends no types. */
+    static final String ARRAYS = "?::text[], ?::text[], ?::text[], ?::bool[], ?::bytea[], ?::int8[], ?::int8[]";
+
     private static final int ATTEMPTS = 3;
 
     /**
@@ -57,7 +61,7 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
 
     /** One array for each column, so that the statement is the same for any number of rows. */
     private List<WriteResult> onPostgres(List<StoredChild> children) {
-        String sql = "WITH n AS (SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?) WITH ORDINALITY AS n (new_name, "
+        String sql = "WITH n AS (SELECT * FROM unnest(" + ARRAYS + ") WITH ORDINALITY AS n (new_name, "
                 + each("new_#") + ", place)),"
                 + " f AS (SELECT " + fence.condition() + " AS holds),"
                 + " w AS (INSERT INTO " + table + " AS c" + selection()
@@ -113,9 +117,8 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
         List<Object> whereValues = List.of(
                 owner.key(), child.name(), fence.values(), child.incarnation(), child.incarnation(), child.revision());
         String update = "UPDATE " + table + " SET updated_at = ?";
-        String marks = "?, ?, ?, ?, " + each("?");
         String insert = "INSERT INTO " + table + columns()
-                + (fence.from().isEmpty() ? " VALUES (" + marks + ")" : " SELECT " + marks + fence.from());
+                + (fence.from().isEmpty() ? " VALUES (" + marks() + ")" : " SELECT " + marks() + fence.from());
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) { // another save may insert the row in between
             if (writes().write(
                             update + ", " + each("# = ?") + where + " AND NOT " + newer,
@@ -138,7 +141,12 @@ record RowSaves(Statements statements, String table, Owner owner, Fence fence, b
                 "the table " + table + " has a duplicate key for this row, but does not update it");
     }
 
-    private static String columns() {
+    /** The parameters for {@link #columns}. */
+    static String marks() {
+        return "?, ?, ?, ?, " + each("?");
+    }
+
+    static String columns() {
         return " (" + KEY + ", updated_at, " + each("#") + ")";
     }
 

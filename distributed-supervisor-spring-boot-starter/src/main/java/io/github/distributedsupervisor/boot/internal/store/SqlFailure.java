@@ -14,6 +14,8 @@ enum SqlFailure {
     BUSY,
     /** The statement or its values are at fault. */
     REFUSED,
+    /** The user may not log in or use a table, or does not find it. Each can mean that the user has lost its rights. */
+    DENIED,
     /** The server accepts no further connection. */
     SERVER_FULL,
     /** The server answers, but may be a replica since a failover. */
@@ -23,8 +25,11 @@ enum SqlFailure {
     /** The connection is closed, or the cause is not known. */
     BROKEN;
 
-    /** Warnings, invalid values, violated constraints, deadlocks, missing tables or rights, and errors of triggers. */
-    private static final Pattern OF_STATEMENT = Pattern.compile("(01|22|23|40|42|45|P0)...");
+    /** Warnings, invalid values, violated constraints, deadlocks, and errors of triggers. */
+    private static final Pattern OF_STATEMENT = Pattern.compile("(01|22|23|40|45|P0)...");
+
+    /** The last is of H2. */
+    private static final Pattern OF_ACCESS = Pattern.compile("(28|42)...|90096");
 
     /** Many databases have no SQL state for these. */
     private static final Pattern SAYS_READ_ONLY = Pattern.compile("(?i)read.only");
@@ -52,6 +57,9 @@ enum SqlFailure {
         }
         if (state.equals("25006") || SAYS_READ_ONLY.matcher(text).find()) {
             return READ_ONLY;
+        }
+        if (OF_ACCESS.matcher(state).matches()) {
+            return DENIED;
         }
         if (OF_STATEMENT.matcher(state).matches()) {
             return REFUSED;

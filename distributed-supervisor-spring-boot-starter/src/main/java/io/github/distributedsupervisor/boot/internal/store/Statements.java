@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.StoreConnections.Place;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
@@ -58,6 +59,7 @@ public final class Statements {
     private final StoreConnections connections;
     private final @Nullable Dialect dialect;
     private final @Nullable String flush;
+    private final String emptyText;
 
     /** Begins the comment by which this node, and an administrator, find its statements on the server. */
     private final String mark =
@@ -73,7 +75,8 @@ public final class Statements {
         T of(PreparedStatement executed) throws SQLException;
     }
 
-    Statements(StoreConnections connections, @Nullable Dialect dialect, @Nullable String flush) {
+    Statements(StoreConnections connections, @Nullable Dialect dialect, @Nullable String flush, String emptyText) {
+        this.emptyText = emptyText;
         this.connections = connections;
         this.dialect = dialect;
         this.flush = flush;
@@ -83,6 +86,17 @@ public final class Statements {
     @Nullable
     Dialect dialect() {
         return dialect;
+    }
+
+    /** What stands for an empty text in the database. Parameters are converted to it. */
+    String emptyText() {
+        return emptyText;
+    }
+
+    /** Reads a column that may hold {@link #emptyText}. */
+    String textIn(ResultSet row, int column) throws SQLException {
+        String text = row.getString(column);
+        return emptyText.equals(text) ? "" : text;
     }
 
     int concurrentWrites() {
@@ -207,7 +221,7 @@ public final class Statements {
     }
 
     /** Returns the index of the next parameter. */
-    private static int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
+    private int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
         int index = first;
         for (Object value : values) {
             if (value instanceof List<?> several) {
@@ -218,7 +232,7 @@ public final class Statements {
             } else if (value instanceof byte[] bytes) {
                 statement.setBytes(index++, bytes);
             } else {
-                statement.setObject(index++, value);
+                statement.setObject(index++, "".equals(value) ? emptyText : value);
             }
         }
         return index;
@@ -226,20 +240,27 @@ public final class Statements {
 
     /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
     private static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
-        String origin = "serverErrorMessage.routine";
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(warning);
-            if (!details.isReadableProperty(origin)
-                    || String.valueOf(details.getPropertyValue(origin)).startsWith("SyncRep")) {
+            String routine = routineOf(warning);
+            if (routine == null || routine.startsWith("SyncRep")) {
                 throw new SQLException("the database has not confirmed the commit: " + warning.getMessage(), "01000");
             }
         }
     }
 
+    /** The function in PostgreSQL's source that has reported something; null when the driver does not tell. */
+    private static @Nullable String routineOf(SQLException report) {
+        String origin = "serverErrorMessage.routine";
+        BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(report);
+        return details.isReadableProperty(origin) ? String.valueOf(details.getPropertyValue(origin)) : null;
+    }
+
     /** Returns whether the connection was given up. */
     private boolean replaceAfter(SqlFailure failure, Place place) {
         Link link = place.link();
-        boolean useless = !rollBack(link) || (failure == SqlFailure.READ_ONLY && isDue(replacedNanos, REPLACE_MILLIS));
+        boolean useless = !rollBack(link)
+                || (failure == SqlFailure.READ_ONLY && isDue(replacedNanos, REPLACE_MILLIS))
+                || (failure == SqlFailure.DENIED && connections.isWorthReplacing(link));
         if (!useless && failure.isAnswer()) {
             return false;
         }
@@ -301,6 +322,15 @@ public final class Statements {
     }
 
     private RuntimeException translate(SQLException e) {
+        if ("08P01".equals(e.getSQLState()) && "PortalSetResultFormat".equals(routineOf(e))) {
+            return new InvalidSupervisorSetupException(
+                    "With prepareThreshold=-1, PostgreSQL's driver cannot send several statements together, as the"
+                            + " store of the supervisor does: " + e.getMessage(),
+                    "Remove prepareThreshold=-1 from the URL or the properties of the driver, or give the store a"
+                            + " DataSource without it: @Bean(name = \"" + StoreDatabase.DATA_SOURCE_BEAN
+                            + "\", defaultCandidate = false).",
+                    e);
+        }
         return switch (SqlFailure.of(e)) {
             case DUPLICATE_KEY -> new DuplicateKeyException(e.getMessage(), e);
             case BUSY ->

@@ -32,12 +32,16 @@ final class StoreConnections implements AutoCloseable {
 
     private static final long IDLE_MILLIS = 5_000;
     private static final long AFTER_FAILED_LOGIN_MILLIS = 250;
+    private static final long AFTER_DENIED_LOGIN_MILLIS = 2_000;
 
     /** After this time, another login may overtake one that has no answer. */
     private static final long SLOW_LOGIN_MILLIS = 3_000;
 
     /** After this time, a login gives up its place, whatever the driver and the URL say. */
     private static final long LOGIN_MILLIS = 30_000;
+
+    /** A right that is really missing causes new logins only this often. */
+    private static final long AFTER_DENIAL_MILLIS = 5_000;
 
     private final Connector connector;
     private final int limit;
@@ -53,9 +57,17 @@ final class StoreConnections implements AutoCloseable {
     private final Map<Thread, Long> logins = new HashMap<>();
 
     private @Nullable FailedLogin failedLogin;
+    private long deniedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(AFTER_DENIAL_MILLIS);
     private boolean closed;
 
-    private record FailedLogin(SQLException cause, long nanos) {}
+    private record FailedLogin(SQLException cause, long nanos) {
+        boolean delaysNext() {
+            return millisSince(nanos)
+                    < (SqlFailure.of(cause) == SqlFailure.DENIED
+                            ? AFTER_DENIED_LOGIN_MILLIS
+                            : AFTER_FAILED_LOGIN_MILLIS);
+        }
+    }
 
     /** The right to run statements. No two places have the same number at the same time. */
     static final class Place {
@@ -210,7 +222,7 @@ final class StoreConnections implements AutoCloseable {
         logins.values().removeIf(began -> millisSince(began) > LOGIN_MILLIS);
         if (logins.size() + taken().count() >= limit
                 || logins.values().stream().anyMatch(began -> millisSince(began) < SLOW_LOGIN_MILLIS)
-                || (failedLogin != null && millisSince(failedLogin.nanos()) < AFTER_FAILED_LOGIN_MILLIS)) {
+                || (failedLogin != null && failedLogin.delaysNext())) {
             return;
         }
         Thread thread = new Thread(this::logIn, "distributed-supervisor-login");
@@ -250,10 +262,11 @@ final class StoreConnections implements AutoCloseable {
     /** Also closes the connections that were not needed for some time. Statements come every few seconds. */
     void giveBack(Place place) {
         Link link = place.link();
+        boolean current = connector.isCurrent(link);
         List<Link> ending;
         synchronized (this) {
             ending = takeIdle(IDLE_MILLIS);
-            if (!closed && keepsLinkOf(place) && millisSince(link.openedNanos) < connector.lifetimeMillis()) {
+            if (!closed && keepsLinkOf(place) && current) {
                 link.idleSinceNanos = System.nanoTime();
                 idle.add(link);
             } else {
@@ -262,6 +275,14 @@ final class StoreConnections implements AutoCloseable {
             free(place);
         }
         ending.forEach(Link::close);
+    }
+
+    /** Whether a new connection may have the rights that this one lacks, because the user may have been replaced. */
+    synchronized boolean isWorthReplacing(Link denied) {
+        if (millisSince(deniedNanos) >= AFTER_DENIAL_MILLIS) {
+            deniedNanos = System.nanoTime();
+        }
+        return denied.openedNanos - deniedNanos <= 0;
     }
 
     /** Closes a connection, and the idle ones, which lead to the same server. */

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The database of the store. Does not connect until its statements are asked for. */
 public final class StoreDatabase implements AutoCloseable {
@@ -13,8 +14,9 @@ public final class StoreDatabase implements AutoCloseable {
     private final DataSource dataSource;
     private final boolean onlyForStore;
     private final SupervisorProperties.Store settings;
-    private @Nullable StoreConnections connections;
-    private @Nullable Statements statements;
+    private @Nullable Parts parts;
+
+    private record Parts(Connector connector, StoreConnections connections, Statements statements) {}
 
     public StoreDatabase(DataSource dataSource, boolean onlyForStore, SupervisorProperties.Store settings) {
         this.dataSource = dataSource;
@@ -22,16 +24,31 @@ public final class StoreDatabase implements AutoCloseable {
         this.settings = settings;
     }
 
-    public synchronized Statements statements() {
-        if (statements == null) {
+    public Statements statements() {
+        return parts().statements();
+    }
+
+    private synchronized Parts parts() {
+        if (parts == null) {
             Dialect dialect =
                     Dialect.ofProduct(FirstConnection.to(dataSource).product()).orElse(null);
             String flush = dialect == null ? null : Durability.prepare(dataSource, dialect, settings.table());
-            connections =
-                    new StoreConnections(new Connector(dataSource, onlyForStore, dialect), settings.maxConnections());
-            statements = new Statements(connections, dialect, flush);
+            String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
+            Connector connector = new Connector(dataSource, onlyForStore, dialect);
+            StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
+            parts = new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText));
         }
-        return statements;
+        return parts;
+    }
+
+    /** H2 does so in its mode for Oracle. A space can stand in, because it too comes before all names. */
+    private boolean takesEmptyTextForNull() {
+        return new JdbcTemplate(dataSource).queryForObject("SELECT ''", String.class) == null;
+    }
+
+    /** Refuses a database in which other connections do not see what this node commits. The table must exist. */
+    public void requireVisibleCommits() {
+        new CommitCheck(statements(), parts().connector(), settings.table()).run();
     }
 
     /** The children of one supervisor. Their table must exist. */
@@ -43,8 +60,8 @@ public final class StoreDatabase implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        if (connections != null) {
-            connections.close();
+        if (parts != null) {
+            parts.connections().close();
         }
     }
 }

@@ -15,6 +15,11 @@ public record Tables(String child) {
         return child.substring(0, child.lastIndexOf('.') + 1);
     }
 
+    /** The names of the indexes begin with it. */
+    String childWithoutSchema() {
+        return child.substring(prefix().length());
+    }
+
     /** The table with the list of active nodes. */
     public String group() {
         return prefix() + GROUP;
