@@ -39,6 +39,7 @@ class ArchitectureTest {
             "AsyncJobInterceptor", // the work of a job, until the node ends
             "ChildStoreSchema", // the time limits of the data source, five attempts
             "ClusterTls", // one repeated check of the certificates
+            "CommitCheck", // a second connection, at the start: 4 s
             "ContainerWaits", // the messages that a listener is handling, until the node ends; a silent broker: 5 s
             "DeclaredChildren", // one entry for each child that is not started yet
             "Gate", // runs of jobs: drain-timeout and 2 s; a bean: spring.lifecycle.timeout-per-shutdown-phase
@@ -107,7 +108,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(9);
+                .hasSize(10);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

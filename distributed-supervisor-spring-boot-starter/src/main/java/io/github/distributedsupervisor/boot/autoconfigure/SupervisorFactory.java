@@ -149,7 +149,8 @@ class SupervisorFactory {
                     "distributed-supervisor.store.type is 'jdbc', but the application has no DataSource, or several of"
                             + " which none is primary, or not the module spring-boot-jdbc.",
                     "Add spring-boot-starter-jdbc and the driver of your database, and set spring.datasource.url; or"
-                            + " mark one DataSource bean with @Primary; or set distributed-supervisor.store.type=none.");
+                            + " mark one DataSource bean with @Primary; or name one supervisorStoreDataSource; or set"
+                            + " distributed-supervisor.store.type=none.");
         }
         return stores;
     }
