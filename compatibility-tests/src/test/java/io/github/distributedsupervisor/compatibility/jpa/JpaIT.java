@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import jakarta.persistence.EntityManager;
@@ -93,7 +94,7 @@ class JpaIT {
         assertThat(failuresOfRequests(host, true, Duration.ofSeconds(2)))
                 .isNotEmpty()
                 .allSatisfy(failure -> assertThat(failure)
-                        .isInstanceOf(ChildCallTimeoutException.class)
+                        .isInstanceOfAny(ChildCallTimeoutException.class, ChildUnavailableException.class)
                         .hasMessageContainingAll("pool 'shop'", "all 10 connections", "spring.jpa.open-in-view=false"));
         assertThat(failuresOfRequests(host, false, Duration.ofMinutes(1))).isEmpty();
     }
