@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.features;
+package io.github.distributedsupervisor.boot.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -61,6 +63,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class FailedCommitTest {
 
     private static final String ADVICE = "answers =";
+    private static final String WEB = "spring.main.web-application-type";
 
     /** The lines whose first commit has failed. */
     private static final Set<String> TRIED = ConcurrentHashMap.newKeySet();
@@ -341,6 +344,7 @@ class FailedCommitTest {
         }
     }
 
+    @EnableAutoConfiguration
     @EnableResilientMethods
     @EnableScheduling
     static class Shop {
@@ -383,7 +387,7 @@ class FailedCommitTest {
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     abstract static class WithShop {
         private final String defaults;
-        Applications shop;
+        SupervisorCluster shop;
         String name = "";
 
         WithShop(String defaults) {
@@ -392,14 +396,20 @@ class FailedCommitTest {
 
         @BeforeAll
         void start() {
-            shop = new Applications(
-                    1,
-                    Shop.class,
-                    PlainCart.class,
-                    "distributed-supervisor.defaults=" + defaults,
-                    "distributed-supervisor.cluster.type=database",
-                    "distributed-supervisor.cluster.records=database",
-                    "distributed-supervisor.call-timeout=60s");
+            System.setProperty(WEB, "none"); // Spring Boot reads this before the properties of the cluster
+            try {
+                shop = SupervisorCluster.builder()
+                        .nodes(1)
+                        .classes(Shop.class)
+                        .properties(
+                                "distributed-supervisor.defaults=" + defaults,
+                                "distributed-supervisor.cluster.type=database",
+                                "distributed-supervisor.cluster.records=database",
+                                "distributed-supervisor.call-timeout=60s")
+                        .start();
+            } finally {
+                System.clearProperty(WEB);
+            }
         }
 
         @AfterAll
@@ -420,7 +430,7 @@ class FailedCommitTest {
         }
 
         List<@Nullable String> table() {
-            return shop.node(0).getBean(Table.class).lines(name);
+            return shop.node(0).applicationContext().getBean(Table.class).lines(name);
         }
 
         void assertLines(Cart cart, String... lines) {
@@ -512,7 +522,7 @@ class FailedCommitTest {
             assertThatThrownBy(() -> cart.addAndThrowChecked("c", Fault.DUPLICATE))
                     .hasMessageContaining("DuplicateKey");
             assertLines(cart, "a");
-            shop.node(0).publishEvent(new Added(name, "d"));
+            shop.node(0).applicationContext().publishEvent(new Added(name, "d"));
             assertLines(cart, "a");
             assertThat(restarts()).isEqualTo(3);
         }
