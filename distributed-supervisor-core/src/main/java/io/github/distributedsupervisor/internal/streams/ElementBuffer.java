@@ -31,6 +31,11 @@ final class ElementBuffer {
     /** Signals up to this position may leave. The end of the source counts as one. */
     private long released;
 
+    /** How far the source may still be read although the buffer is full, as a {@link #weightOf weight}. */
+    private long further;
+    /** What the subscriber has taken since it has fallen behind, or since {@link #readFurther}. */
+    private long weightTaken;
+
     private long bytesUnderWay;
     private @Nullable Reply end;
 
@@ -41,9 +46,10 @@ final class ElementBuffer {
 
     /** Adds an element, or ends the stream if there is no room for it. */
     void add(byte[] element) {
-        boolean behind = elements.size() >= BEHIND || account.held() - bytesUnderWay >= BEHIND_BYTES;
+        boolean behind = holdsPartOfLimit(1);
         if (!behind && account.reserve(element.length + WRAPPING)) {
             elements.add(element);
+            further = holdsPartOfLimit(1) ? 0 : Math.max(0, further - weightOf(element));
         } else if (behind) {
             abort(Frames.interruption(
                     Reason.TOO_SLOW,
@@ -56,10 +62,42 @@ final class ElementBuffer {
         }
     }
 
-    boolean hasRoom() {
+    private boolean holdsPartOfLimit(int divisor) {
+        return elements.size() >= BEHIND / divisor || account.held() - bytesUnderWay >= BEHIND_BYTES / divisor;
+    }
+
+    /** One measure for both limits of reading ahead. */
+    private static long weightOf(byte[] element) {
+        return Math.max(element.length, AHEAD_BYTES / AHEAD);
+    }
+
+    /** Whether the source has been read as far ahead as usual. */
+    boolean isFull() {
         return end == null
-                && (account.held() == 0
-                        || (elements.size() < AHEAD && account.held() < AHEAD_BYTES && !memory.isScarce()));
+                && account.held() > 0
+                && (elements.size() >= AHEAD || account.held() >= AHEAD_BYTES || memory.isScarce());
+    }
+
+    boolean hasRoom() {
+        return end == null && (!isFull() || (further > 0 && !memory.isScarce()));
+    }
+
+    /**
+     * Makes room once. If memory allows, that is enough for operators that request in batches, and more than the
+     * subscriber takes until the next time, so that the source pauses in between. Otherwise it is one element.
+     *
+     * @param needed whether this may use the second half of what a subscriber may fall behind
+     */
+    void readFurther(boolean needed) {
+        boolean generous = memory.isPlentiful() && (needed || !holdsPartOfLimit(2));
+        if (!holdsPartOfLimit(1)) {
+            further = generous ? AHEAD_BYTES + weightTaken : 1;
+        }
+        weightTaken = 0;
+    }
+
+    void subscriberKeepsUp() {
+        weightTaken = 0;
     }
 
     /** The position after the last signal of the source. */
@@ -121,6 +159,7 @@ final class ElementBuffer {
             byte[] element = elements.remove();
             frame.add(element);
             bytesUnderWay += element.length + WRAPPING;
+            weightTaken += weightOf(element);
             taken++;
         }
         return Frames.elements(frame);

@@ -2,16 +2,12 @@ package io.github.distributedsupervisor.internal.streams;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import io.github.distributedsupervisor.internal.child.BackgroundWork;
 import io.github.distributedsupervisor.internal.child.Envelope;
 import io.github.distributedsupervisor.internal.child.Invoker;
 import io.github.distributedsupervisor.internal.child.Reply;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -23,23 +19,21 @@ import org.jspecify.annotations.Nullable;
 /** The streams and cancellable calls that the children of this node serve. Any thread; nothing waits. */
 final class Hosting implements Invoker {
 
-    private static final int HOLD_UP_TICKS = 5;
-    private static final Reply HOLDS_UP = Frames.interruption(
-            Reason.TOO_SLOW, "its full buffer holds up the child or other subscribers of the same source");
-
     final Places open;
     private final StreamMemory memory;
     private final Predicate<String> isMember;
+    private final HoldUps holdUps;
     private final ConcurrentMap<Key, Served> served = new ConcurrentHashMap<>();
     /** The senders that were no members at the last tick. One that has just joined may not be known yet. */
     private volatile Set<String> missing = Set.of();
 
     record Key(String sender, long id) {}
 
-    Hosting(int limit, StreamMemory memory, Predicate<String> isMember) {
+    Hosting(int limit, StreamMemory memory, Streams.Nodes nodes) {
         this.open = new Places(limit);
         this.memory = memory;
-        this.isMember = isMember;
+        this.isMember = nodes::isMember;
+        this.holdUps = new HoldUps(nodes);
     }
 
     /** Notes a message before it enters the mailbox, so that it can be cancelled there. Returns who gets its reply. */
@@ -106,47 +100,19 @@ final class Hosting implements Invoker {
                 .distinct()
                 .filter(isMember.negate())
                 .collect(Collectors.toSet());
-        List<ServedStream> streams = new ArrayList<>();
+        List<Source> sources = new ArrayList<>();
         served.forEach((key, one) -> {
             if (before.contains(key.sender()) && missing.contains(key.sender())) {
                 end(key, one);
             } else if (one instanceof ServedStream stream) {
                 stream.tick();
-                streams.add(stream);
+                Source source = stream.source();
+                if (source != null) {
+                    sources.add(source);
+                }
             }
         });
-        endThoseThatHoldUpOthers(streams);
-    }
-
-    /**
-     * A shared publisher on another thread may go at the pace of its slowest subscriber. The sign of that is a full
-     * buffer, while another stream of the same method waits in vain, or while the child does not return from a method.
-     */
-    private static void endThoseThatHoldUpOthers(List<ServedStream> streams) {
-        Set<Source.Origin> starving = new HashSet<>();
-        Map<ServedStream, Source.Origin> stalled = new HashMap<>();
-        for (ServedStream stream : streams) {
-            Source source = stream.source();
-            if (source == null) {
-                continue;
-            }
-            boolean childWaits = source.tickOfChild() >= HOLD_UP_TICKS;
-            if (source.tick() < HOLD_UP_TICKS) {
-                continue;
-            }
-            if (childWaits) {
-                stream.abort(HOLDS_UP);
-            } else if (source.isWaitedFor()) {
-                starving.add(source.origin());
-            } else if (stream.isStalled()) {
-                stalled.put(stream, source.origin());
-            }
-        }
-        stalled.forEach((stream, origin) -> {
-            if (starving.contains(origin)) {
-                stream.abort(HOLDS_UP);
-            }
-        });
+        holdUps.tick(sources);
     }
 
     void close() {

@@ -39,6 +39,7 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
     private @Nullable Pull pull;
     private int silentTicks;
     private int stalledTicks;
+    private int ticksBehind;
     private int ticksWithoutLease;
 
     private enum Stage {
@@ -106,8 +107,23 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
     }
 
     /** Whether the subscriber has left the buffer full. */
-    synchronized boolean isStalled() {
-        return pull == null && !buffer.hasEnded() && !buffer.hasRoom();
+    synchronized boolean isFull() {
+        return pull == null && buffer.isFull();
+    }
+
+    /** For how many ticks the subscriber has taken nothing while the buffer was full. */
+    synchronized int ticksStalled() {
+        return stalledTicks;
+    }
+
+    /** For how many ticks the subscriber has not had to wait for elements since it has left the buffer full. */
+    synchronized int ticksBehind() {
+        return ticksBehind;
+    }
+
+    /** Reads the source beyond the full buffer once; see {@link ElementBuffer#readFurther}. */
+    void readFurther(boolean needed) {
+        change(() -> buffer.readFurther(needed));
     }
 
     /** Takes a signal of the source. It leaves with the next {@link #flush}. */
@@ -224,7 +240,11 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
             if (ticksWithoutLease >= TICKS_WITHOUT_LEASE) {
                 buffer.abort(Frames.stopped(StopReason.FENCED));
             }
-            stalledTicks = isStalled() ? stalledTicks + 1 : 0;
+            ticksBehind = isFull() || (ticksBehind > 0 && pull == null) ? ticksBehind + 1 : 0;
+            if (ticksBehind == 0) {
+                buffer.subscriberKeepsUp();
+            }
+            stalledTicks = isFull() ? stalledTicks + 1 : 0;
             if (stalledTicks >= STALLED_TICKS) {
                 buffer.abort(Frames.interruption(
                         Reason.TOO_SLOW, "the subscriber has taken no element for " + STALLED_TICKS + " s"));

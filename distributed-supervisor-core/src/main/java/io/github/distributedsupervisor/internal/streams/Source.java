@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,8 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private static final int SLOW_AT_FIRST = 4;
     /** An endless publisher that a method has set off would otherwise keep the child's thread. */
     private static final int MOST_PUSHED = 100_000;
+    /** The source that this thread reads or cancels. */
+    private static final ThreadLocal<@Nullable Source> READ = new ThreadLocal<>();
 
     private final ServedStream stream;
     private final Origin origin;
@@ -43,14 +46,19 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private final AtomicReference<Demand> demand = new AtomicReference<>(Demand.NONE);
     private final AtomicBoolean submitted = new AtomicBoolean();
     private final AtomicInteger quietTicks = new AtomicInteger();
-    /** The child's thread, while it reads this source. */
-    private volatile @Nullable Thread reading;
+    /** False while the publisher has only computed elements on request, and only for this subscriber. */
+    private volatile boolean mayBeShared;
 
+    /** Whether the publisher is taken to keep its elements while there is no demand. */
+    private volatile boolean canWait;
+
+    private volatile @Nullable RecentElements noted;
     private volatile Arrival arrival = Arrival.ON_REQUEST;
     /** The step in which the child's thread was at the last tick, and since how many ticks. */
     private int busyStep;
 
     private int busyTicks;
+    private int ticksWithoutDemand;
     /** The method that has pushed last, and how many elements. */
     private int pushingMethod;
 
@@ -84,6 +92,10 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         return origin.work();
     }
 
+    ServedStream stream() {
+        return stream;
+    }
+
     Origin origin() {
         return origin;
     }
@@ -111,15 +123,22 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     }
 
     private void read(Runnable requests) {
-        reading = Thread.currentThread();
         try {
-            requests.run();
+            asRead(requests);
         } catch (RuntimeException e) {
             fail(e);
-        } finally {
-            reading = null;
         }
         stream.flush();
+    }
+
+    private void asRead(Runnable action) {
+        Source outer = READ.get();
+        READ.set(this);
+        try {
+            action.run();
+        } finally {
+            READ.set(outer);
+        }
     }
 
     private void fill(int mostSlow, BooleanSupplier yields) {
@@ -141,6 +160,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         if (known == null || !demand.compareAndSet(Demand.NONE, Demand.REQUESTED)) {
             return false;
         }
+        quietTicks.lazySet(0);
         known.request(1);
         return true;
     }
@@ -171,7 +191,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     }
 
     /** The child's thread may wait for the demand of such a publisher, as in {@code SubmissionPublisher.submit}. */
-    private boolean mayBlockTheChild() {
+    boolean mayBlockTheChild() {
         return arrival == Arrival.FROM_OTHER_THREAD && demand.get() == Demand.NONE;
     }
 
@@ -212,12 +232,21 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         }
         quietTicks.lazySet(0);
         demand.compareAndSet(Demand.REQUESTED, Demand.NONE);
-        if (Thread.currentThread().equals(reading)) {
+        RecentElements recent = noted;
+        if (recent != null) {
+            recent.add(element);
+        }
+        Source read = READ.get();
+        if (equals(read)) {
             arrival = Arrival.ON_REQUEST;
             return;
         }
-        boolean pushed = work().isOwnThread();
-        arrival = pushed ? Arrival.PUSHED_BY_CHILD : Arrival.FROM_OTHER_THREAD;
+        mayBeShared = true;
+        if (read != null) {
+            read.mayBeShared = true; // its request or end has released an element for this one
+        }
+        arrival = arrivalUnasked(read != null);
+        boolean pushed = arrival == Arrival.PUSHED_BY_CHILD;
         // what the child pushes cannot wait for one subscriber: the publisher would drop it, or hold up the others
         if (pushed && pushesWithoutEnd()) {
             end(new Reply.Invalid("one method has pushed " + MOST_PUSHED
@@ -227,6 +256,15 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
             request();
         }
         stream.flush();
+    }
+
+    /** The backlog that a slow subscriber leaves behind is not pushed. All at once, it would make the others fail. */
+    private Arrival arrivalUnasked(boolean releasedByAnother) {
+        if (!work().isOwnThread()) {
+            canWait = true;
+            return Arrival.FROM_OTHER_THREAD;
+        }
+        return releasedByAnother && canWait ? Arrival.ON_REQUEST : Arrival.PUSHED_BY_CHILD;
     }
 
     private boolean pushesWithoutEnd() {
@@ -284,17 +322,47 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
         stream.flush();
     }
 
-    /** Counts a tick, and returns for how many the publisher has sent nothing. Always 0 if it cannot be a shared one. */
-    int tick() {
-        return arrival != Arrival.ON_REQUEST || isWaitedFor() ? quietTicks.incrementAndGet() : 0;
-    }
-
-    /** Counts a tick, and returns for how many the child has stayed in one method while this source lacked demand. */
-    int tickOfChild() {
+    void tick() {
+        quietTicks.incrementAndGet();
+        ticksWithoutDemand = isWaitedFor() ? 0 : ticksWithoutDemand + 1;
         int step = mayBlockTheChild() ? work().runningStep() : 0;
         busyTicks = step != 0 && step == busyStep ? busyTicks + 1 : 0;
         busyStep = step;
+    }
+
+    /** The ticks since the last request or element. */
+    int quietTicks() {
+        return quietTicks.get();
+    }
+
+    /** At how many ticks in a row the publisher had no demand. */
+    int ticksWithoutDemand() {
+        return ticksWithoutDemand;
+    }
+
+    /** For how many ticks the child has stayed in one method while this source lacked demand. */
+    int busyTicks() {
         return busyTicks;
+    }
+
+    boolean mayBeShared() {
+        return mayBeShared;
+    }
+
+    void hasProvedToWait() {
+        canWait = true;
+    }
+
+    /** Notes the identities of the elements from now on. */
+    void noteElements() {
+        if (noted == null) {
+            noted = new RecentElements();
+        }
+    }
+
+    IntStream notedElements() {
+        RecentElements recent = noted;
+        return recent == null ? IntStream.empty() : recent.identities();
     }
 
     boolean isWaitedFor() {
@@ -315,7 +383,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     public void cancelSource() {
         Flow.Subscription known = subscription.getAndSet(null);
         if (known != null) {
-            known.cancel();
+            asRead(known::cancel);
         }
     }
 }

@@ -27,6 +27,11 @@ final class StreamMemory {
         return ofStreams.used() > ofStreams.limit() / 2;
     }
 
+    /** Whether sources may be read much further ahead than usual. */
+    boolean isPlentiful() {
+        return ofStreams.used() < ofStreams.limit() / 4;
+    }
+
     /** The size of a frame, such that all subscribers can get one at the same moment. */
     int frameBytes(int subscribers) {
         long free = ofStreams.limit() * 3 / 4 - ofStreams.used();

@@ -78,7 +78,7 @@ public final class Streams {
         this.parts = parts;
         this.memory = new StreamMemory(parts.space());
         this.read = new Places(parts.limit());
-        this.hosting = new Hosting(parts.limit(), memory, parts.nodes()::isMember);
+        this.hosting = new Hosting(parts.limit(), memory, parts.nodes());
         // greater than those of an earlier supervisor on this member, which other nodes may still know
         this.ids = new AtomicLong(parts.time().epochMillis() << 20);
     }

@@ -5,6 +5,7 @@ import static io.github.distributedsupervisor.boot.streams.Theatre.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SubmissionPublisher;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.adapter.JdkFlowAdapter;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
@@ -71,6 +73,34 @@ class SlowSubscribersTest {
             slow.awaitEnd(Reason.TOO_SLOW);
             paused.requestUnbounded();
             paused.awaitElements(2_000);
+        }
+    }
+
+    @Test
+    void readersThatTakeOneElementASecondHoldUpNoOtherChildForAMinute() throws InterruptedException {
+        SubmissionPublisher<String> publisher = new SubmissionPublisher<>();
+        String shared = script(child -> JdkFlowAdapter.flowPublisherToFlux(publisher));
+        String own = script(child -> Flux.range(0, 100_000).subscribeOn(Schedulers.boundedElastic()));
+        Viewer local = Viewer.of(theatre.start(0).stream(shared), 1);
+        Viewer remote = Viewer.of(theatre.start(1).stream(shared), 1);
+        Viewer harmless = Viewer.of(theatre.start(1).stream(own), 1);
+        Viewer fast = Viewer.of(theatre.start(1).stream(shared));
+        soon().until(() -> publisher.getNumberOfSubscribers() == 3);
+        Disposable pace = Flux.interval(Duration.ofSeconds(1))
+                .subscribe(second -> List.of(local, remote, harmless).forEach(each -> each.request(1)));
+        Thread feeder = new Thread(() -> IntStream.range(0, 10_000).forEach(i -> publisher.submit("line " + i)));
+        try {
+            feeder.start();
+
+            fast.awaitElements(10_000);
+            List.of(local, remote, harmless).forEach(Viewer::requestUnbounded);
+            local.awaitEnd(Reason.TOO_SLOW);
+            remote.awaitEnd(Reason.TOO_SLOW);
+            harmless.awaitElements(100_000);
+        } finally {
+            pace.dispose();
+            List.of(local, remote).forEach(Viewer::cancel);
+            feeder.join();
         }
     }
 
