@@ -29,7 +29,7 @@ management:
         include: health, supervisor
 
 distributed-supervisor:
-  defaults: v0.3
+  defaults: v0.4
   name: ticker-wall
   console:
     enabled: true

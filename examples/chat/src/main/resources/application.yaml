@@ -12,7 +12,7 @@ server:
 management.endpoint.supervisor.access: unrestricted
 
 distributed-supervisor:
-  defaults: v0.3
+  defaults: v0.4
   node-name: node-${server.port}
   cluster.name: chat
   console.enabled: true

@@ -44,6 +44,10 @@ async function send(method, path, content) {
 const events = new EventSource(address);
 events.addEventListener('line', scrolling(showLine));
 events.addEventListener('draft', scrolling(showDraft));
+events.addEventListener('end', ({ data }) => {
+  events.close();
+  byId('status').textContent = data === 'failed' ? 'This room has failed. Reload the page.' : 'This room was closed.';
+});
 events.onerror = () => {
   byId('status').textContent = events.readyState === EventSource.CLOSED ? 'This room cannot be opened.' : 'Connecting …';
 };

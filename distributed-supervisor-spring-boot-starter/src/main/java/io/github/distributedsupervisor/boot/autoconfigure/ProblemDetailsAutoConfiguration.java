@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerExceptionResolver;
@@ -40,8 +41,8 @@ class ProblemDetailsAutoConfiguration {
     static class OnServlets {
 
         @Bean
-        ServletProblems supervisorProblems() {
-            return new ServletProblems();
+        ServletProblems supervisorProblems(Environment environment) {
+            return new ServletProblems(defaultsOf(environment));
         }
     }
 
@@ -50,9 +51,14 @@ class ProblemDetailsAutoConfiguration {
     static class OnWebFlux {
 
         @Bean
-        ReactiveProblems supervisorProblems() {
-            return new ReactiveProblems();
+        ReactiveProblems supervisorProblems(Environment environment) {
+            return new ReactiveProblems(defaultsOf(environment));
         }
+    }
+
+    private static Defaults defaultsOf(Environment environment) {
+        return Defaults.parse(
+                SupervisorProperties.bind(environment, BindHandler.DEFAULT).defaults());
     }
 
     static final class IsOn implements Condition {

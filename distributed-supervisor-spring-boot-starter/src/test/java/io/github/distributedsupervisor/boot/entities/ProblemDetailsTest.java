@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
@@ -148,6 +149,7 @@ class ProblemDetailsTest {
                 case "moved" -> throw new StreamEndedException(StreamEndedException.Reason.MOVED, "secret", null);
                 case "late" -> throw new ChildCallTimeoutException("secret");
                 case "unknown" -> throw new OutcomeUnknownException("secret", null);
+                case "repeated" -> throw new AnswerNotKeptException("secret");
                 case "handled" -> throw new NodeUnavailableException("secret");
                 default -> supervisor.entity("desk", what, Desk.class).work(what);
             };
@@ -224,6 +226,7 @@ class ProblemDetailsTest {
             expect("moved", 503, "1");
             expect("late", 504, "");
             expect("unknown", 504, "");
+            expect("repeated", 409, "");
             expect("gone", 410, "");
             expect("unpaid", 402, "");
             expect("unsendable", 402, "");
@@ -240,6 +243,16 @@ class ProblemDetailsTest {
                     "/desk:living%20room", "/desk:living~20room", "?contains=g%20r", "/explain/desk:living%20room")) {
                 assertThat(get("/actuator/supervisor" + route).body()).contains("desk:living~20room");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"servlet", "reactive"})
+    void answerThatWasNotKeptInvitesNoRepetition(String web) {
+        try (ConfigurableApplicationContext context = start(web, "distributed-supervisor.defaults=v0.4")) {
+            assertThat(context.containsBean("supervisorProblems")).isTrue();
+            expect("repeated", 410, "");
+            assertThat(get("/now/repeated").body()).contains("Already carried out", "Do not send it again");
         }
     }
 

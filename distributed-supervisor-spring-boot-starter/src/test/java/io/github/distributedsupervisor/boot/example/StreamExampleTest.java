@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.web.ServerSentEvents;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
+import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -50,9 +52,9 @@ class StreamExampleTest {
 
     @RestController
     record ChatController(DistributedSupervisor supervisor) {
-        @GetMapping(path = "/chats/{id}", produces = "text/event-stream")
-        Flux<String> lines(@PathVariable String id) {
-            return supervisor.entity("chat", id, Chat.class).lines();
+        @GetMapping("/chats/{id}")
+        Flux<ServerSentEvent<Object>> lines(@PathVariable String id) {
+            return ServerSentEvents.of(supervisor.entity("chat", id, Chat.class).lines());
         }
     }
 
@@ -82,11 +84,12 @@ class StreamExampleTest {
         try (SupervisorCluster cluster =
                 SupervisorCluster.builder().nodes(1).classes(Application.class).start()) {
             Chat chat = cluster.supervisor(0).entity("chat", "living room", Chat.class);
-            List<String> seen = new CopyOnWriteArrayList<>();
+            List<Object> seen = new CopyOnWriteArrayList<>();
             chat.say("earlier");
 
             new ChatController(cluster.supervisor(0))
                     .lines("living room")
+                    .mapNotNull(ServerSentEvent::data)
                     .take(2)
                     .subscribe(seen::add);
             await().until(() -> !seen.isEmpty());

@@ -1,11 +1,7 @@
 package io.github.distributedsupervisor.chat;
 
-import static org.springframework.http.MediaType.TEXT_EVENT_STREAM_VALUE;
-
 import io.github.distributedsupervisor.DistributedSupervisor;
-import io.github.distributedsupervisor.exception.StreamEndedException;
-import java.time.Duration;
-import java.util.List;
+import io.github.distributedsupervisor.boot.web.ServerSentEvents;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -23,8 +19,6 @@ import reactor.core.scheduler.Schedulers;
 class RoomController {
 
     private static final String ROOM = "/rooms/{id:[a-z0-9-]{1,40}}";
-    private static final ServerSentEvent<Object> RETRY_SOON =
-            ServerSentEvent.builder().retry(Duration.ofMillis(500)).build();
 
     private final DistributedSupervisor supervisor;
     private final Assistant assistant;
@@ -45,13 +39,13 @@ class RoomController {
     }
 
     /** When a stream ends, the browser connects again and names the last line that it has. */
-    @GetMapping(path = ROOM, produces = TEXT_EVENT_STREAM_VALUE)
+    @GetMapping(ROOM)
     Flux<ServerSentEvent<Object>> events(
             @PathVariable String id, @RequestHeader(name = "Last-Event-ID", defaultValue = "0") long after) {
         var lines = room(id).lines(after)
                 .map(line -> event("line", line).id("" + line.id()).build());
         var drafts = room(id).drafts().map(draft -> event("draft", draft).build());
-        return Flux.merge(lines, drafts).startWith(List.of(RETRY_SOON)).onErrorComplete(StreamEndedException.class);
+        return ServerSentEvents.of(Flux.merge(lines, drafts));
     }
 
     private static ServerSentEvent.Builder<Object> event(String name, Object data) {
@@ -79,7 +73,7 @@ class RoomController {
     }
 
     private Room room(String id) {
-        return supervisor.child("room:" + id, Room.class);
+        return supervisor.entity("room", id, Room.class);
     }
 
     private static Mono<Void> waiting(Runnable call) {

@@ -73,6 +73,40 @@ class ChatBrowserIT {
         }
     }
 
+    @Test
+    void pageOutlastsRestartsOfAQuietRoomAndLearnsOfItsEnd() throws Exception {
+        assumeTrue(System.getProperty("postgresql.url") != null, "put .ci/postgresql before the command");
+        try (Browser browser = Browser.start();
+                ChatNode node = new ChatNode()) {
+            node.start();
+            browser.open(node.address() + "/?room=quiet");
+            await().until(() -> shown(browser).contains("Connected"));
+            browser.run("window.opened = 0; events.addEventListener('open', () => window.opened++)");
+
+            restartAndAwaitPage(node, browser);
+            assertThat(node.say("quiet", "first")).isTrue();
+            await().until(() -> texts(browser).contains("first"));
+            restartAndAwaitPage(node, browser);
+            restartAndAwaitPage(node, browser); // after a response without any id
+            assertThat(node.say("quiet", "second")).isTrue();
+            await().until(() -> texts(browser).contains("second"));
+            assertThat(texts(browser)).containsExactly("first", "second");
+
+            node.act("terminate", "quiet");
+            await().until(() -> shown(browser).contains("This room was closed"));
+            assertThat(browser.run("return events.readyState === EventSource.CLOSED")
+                            .asBoolean())
+                    .isTrue();
+            assertThat(node.log()).doesNotContain("ERROR", "StreamEndedException");
+        }
+    }
+
+    private static void restartAndAwaitPage(ChatNode node, Browser browser) {
+        int before = browser.run("return window.opened").asInt();
+        node.act("restart", "quiet");
+        await().until(() -> browser.run("return window.opened").asInt() > before);
+    }
+
     private static void markupStaysText(Browser writer, Browser reader) {
         writer.run(
                 "document.getElementById('text').value = arguments[0]; document.getElementById('text').focus()",

@@ -62,6 +62,14 @@ final class ChatNode implements AutoCloseable {
         await().until(() -> post("/supervisor/data/child?name=room:lobby&action=move&node=node-" + port, ""));
     }
 
+    void act(String action, String room) {
+        await().until(() -> post("/supervisor/data/child?name=room:" + room + "&action=" + action, ""));
+    }
+
+    String log() throws IOException {
+        return Files.readString(Path.of("target/node-" + port + ".log"));
+    }
+
     private boolean post(String path, String json) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address() + path))
                 .headers("Content-Type", "application/json", "X-Supervisor-Console", "1")
@@ -75,8 +83,7 @@ final class ChatNode implements AutoCloseable {
     void stop() throws IOException {
         process.destroy();
         await().until(() -> !process.isAlive());
-        assertThat(Files.readString(Path.of("target/node-" + port + ".log")))
-                .doesNotContain("Graceful shutdown aborted");
+        assertThat(log()).doesNotContain("Graceful shutdown aborted");
     }
 
     void kill() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
@@ -43,9 +44,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
     private static final Logger LOGGER = LoggerFactory.getLogger(CallProblem.class);
 
     /** Null when the failure is the application's own. */
-    static @Nullable CallProblem of(Throwable failure) {
+    static @Nullable CallProblem of(Throwable failure, Defaults defaults) {
         if (failure instanceof CompletionException || failure instanceof ExecutionException) {
-            return failure.getCause() == null ? null : of(failure.getCause());
+            return failure.getCause() == null ? null : of(failure.getCause(), defaults);
         }
         if (failure instanceof ChildInvocationException invocation && !invocation.crashed()) {
             return ofAnswer(invocation);
@@ -55,16 +56,25 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                 || failure instanceof SupervisorClosedException)) {
             return null;
         }
-        CallProblem problem = ofLibrary(failure);
+        CallProblem problem = ofLibrary(failure, defaults);
         LOGGER.atLevel(problem.body.getStatus() < 500 ? Level.DEBUG : Level.WARN)
-                .log(
-                        "A request is answered with status {}: {}",
-                        problem.body.getStatus(),
-                        failure.toString().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " "));
+                .log("A request is answered with status {}: {}", problem.body.getStatus(), oneLine(failure));
         return problem;
     }
 
-    private static CallProblem ofLibrary(Throwable failure) {
+    /** A message may contain text of users, which must not forge lines of the log. */
+    static String oneLine(Throwable failure) {
+        return failure.toString().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
+    }
+
+    static boolean wasNotDelivered(Throwable failure) {
+        return failure instanceof ChildUnavailableException
+                || failure instanceof MailboxFullException
+                || failure instanceof NodeUnavailableException
+                || failure instanceof SupervisorClosedException;
+    }
+
+    private static CallProblem ofLibrary(Throwable failure, Defaults defaults) {
         if (failure instanceof ChildNotFoundException
                 || (failure instanceof StreamEndedException ended
                         && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
@@ -82,14 +92,14 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
             return with(HttpStatus.CONFLICT, "This id is taken.");
         }
         if (failure instanceof AnswerNotKeptException) {
-            return with(
-                    HttpStatus.CONFLICT, "The request was carried out earlier, but its answer is no longer available.");
+            // 409 tells a client with an Idempotency-Key to repeat its request, and 422 to correct it
+            return defaults.includes(Defaults.V0_4)
+                    ? answerIsGone()
+                    : with(
+                            HttpStatus.CONFLICT,
+                            "The request was carried out earlier, but its answer is no longer available.");
         }
-        if (failure instanceof ChildUnavailableException
-                || failure instanceof MailboxFullException
-                || failure instanceof NodeUnavailableException
-                || failure instanceof SupervisorClosedException
-                || failure instanceof StreamEndedException) {
+        if (wasNotDelivered(failure) || failure instanceof StreamEndedException) {
             CallProblem problem =
                     with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
             problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
@@ -99,6 +109,15 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
             return with(HttpStatus.GATEWAY_TIMEOUT, "The request may or may not have been carried out.");
         }
         return with(HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed.");
+    }
+
+    private static CallProblem answerIsGone() {
+        CallProblem problem = with(
+                HttpStatus.GONE,
+                "The request was carried out earlier, but its answer is no longer available."
+                        + " Do not send it again, with this key or a new one.");
+        problem.body.setTitle("Already carried out");
+        return problem;
     }
 
     private static @Nullable CallProblem ofAnswer(ChildInvocationException answer) {

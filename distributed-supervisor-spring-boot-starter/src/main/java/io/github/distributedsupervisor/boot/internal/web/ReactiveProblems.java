@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
+import io.github.distributedsupervisor.Defaults;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -14,10 +16,20 @@ import reactor.core.publisher.Mono;
 @Order(-1)
 public final class ReactiveProblems implements WebExceptionHandler {
 
+    private final Defaults defaults;
+
+    public ReactiveProblems(Defaults defaults) {
+        this.defaults = defaults;
+    }
+
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
         ServerHttpResponse response = exchange.getResponse();
-        CallProblem problem = response.isCommitted() ? null : CallProblem.of(failure);
+        if (response.isCommitted()) {
+            String type = response.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE);
+            return StreamEnds.endsQuietly(failure, type) ? Mono.empty() : Mono.error(failure);
+        }
+        CallProblem problem = CallProblem.of(failure, defaults);
         if (problem == null) {
             return Mono.error(failure);
         }

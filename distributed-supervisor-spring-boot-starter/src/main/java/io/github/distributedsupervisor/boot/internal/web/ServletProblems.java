@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -14,6 +15,12 @@ import org.springframework.web.servlet.mvc.annotation.ResponseStatusExceptionRes
 
 /** Answers failed calls in Spring MVC. It has no order, so it comes after the handlers and resolvers of the application. */
 public final class ServletProblems implements HandlerExceptionResolver, WebMvcConfigurer {
+
+    private final Defaults defaults;
+
+    public ServletProblems(Defaults defaults) {
+        this.defaults = defaults;
+    }
 
     /** Spring would find the status in the cause of an answer itself, but would send its error page. */
     @Override
@@ -31,7 +38,10 @@ public final class ServletProblems implements HandlerExceptionResolver, WebMvcCo
     @Override
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception failure) {
-        CallProblem problem = response.isCommitted() ? null : CallProblem.of(failure);
+        if (response.isCommitted()) {
+            return StreamEnds.endsQuietly(failure, response.getContentType()) ? new ModelAndView() : null;
+        }
+        CallProblem problem = CallProblem.of(failure, defaults);
         if (problem == null) {
             return null;
         }
