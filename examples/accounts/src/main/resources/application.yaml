@@ -13,7 +13,7 @@ spring:
       enabled: true
 
 distributed-supervisor:
-  defaults: v0.3
+  defaults: v0.4
   # Longer than a failover, so that a repeated call reaches the new node in time.
   call-timeout: 10s
   store:

@@ -44,7 +44,7 @@ class AccountController {
             @PathVariable String id,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             @RequestParam long amount) {
-        return new Booked(existing(id).deposit(key, checked(amount)));
+        return new Booked(existing(id).deposit(key == null ? null : unquoted(key), checked(amount)));
     }
 
     @PostMapping("/transfers")
@@ -54,11 +54,18 @@ class AccountController {
             @RequestParam String to,
             @RequestParam long amount) {
         existing(to).statement(); // 404 for an unknown receiver
-        return new Booked(existing(id).transfer(key, to, checked(amount)));
+        return new Booked(existing(id).transfer(unquoted(key), to, checked(amount)));
     }
 
     private Account existing(String id) {
         return supervisor.existingEntity(Account.TYPE, id, Account.class);
+    }
+
+    /** The header's value belongs in quotes, but many clients omit them. Both forms are the same key. */
+    private static String unquoted(String key) {
+        return key.length() >= 2 && key.startsWith("\"") && key.endsWith("\"")
+                ? key.substring(1, key.length() - 1).replaceAll("\\\\([\"\\\\])", "$1")
+                : key;
     }
 
     private static long checked(long amount) {

@@ -4,8 +4,8 @@ import java.io.Serial;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/** The account has less than a transfer needs. */
-@ResponseStatus(code = HttpStatus.CONFLICT, reason = "The account has too little money.")
+/** The account has less than a transfer needs. Not 409, which tells a client to repeat its request unchanged. */
+@ResponseStatus(code = HttpStatus.PAYMENT_REQUIRED, reason = "The account has too little money.")
 class InsufficientFundsException extends RuntimeException {
 
     @Serial

@@ -58,11 +58,25 @@ class AccountsApplicationTest {
     }
 
     @Test
+    void keyIsTheSameWithAndWithoutQuotes() {
+        open("eve", 100);
+        open("shop", 1);
+        for (String key : List.of("\"a\\\"b\"", "a\"b")) {
+            assertThat(post("eve/deposits?amount=5", key)).isEqualTo("200 {\"balance\":105}");
+        }
+        for (String key : List.of("7", "\"7\"")) {
+            assertThat(post("eve/transfers?to=shop&amount=30", key)).isEqualTo("200 {\"balance\":75}");
+        }
+        assertThat(post("eve/transfers?to=shop&amount=30", "\"\"")).startsWith("400");
+        awaitBalance("eve", 75);
+    }
+
+    @Test
     void refusedRequestsHaveTheirStatusAndBookNothing() {
         open("bob", 10);
         assertThat(post("bob/transfers?to=nobody&amount=1", "a")).startsWith("404");
         assertThat(post("bob/transfers?to=bob&amount=11", "b"))
-                .startsWith("409")
+                .startsWith("402")
                 .contains("too little money");
         assertThat(post("bob/transfers?to=bob&amount=-1", "c")).startsWith("400");
         assertThat(post("bob/deposits?amount=11", "first")).startsWith("422");
