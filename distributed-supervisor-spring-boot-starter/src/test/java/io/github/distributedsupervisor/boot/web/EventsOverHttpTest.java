@@ -3,36 +3,32 @@ package io.github.distributedsupervisor.boot.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.web.Rooms.Room;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** What a browser gets from Spring MVC and WebFlux, and what the server logs meanwhile. */
+@ExtendWith(OutputCaptureExtension.class)
 @ParameterizedClass
 @ValueSource(strings = {"servlet", "reactive"})
 class EventsOverHttpTest {
 
-    private static final Logger ROOT = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private static ConfigurableApplicationContext server;
 
     @Parameter
@@ -41,19 +37,8 @@ class EventsOverHttpTest {
     private final DistributedSupervisor supervisor = server.getBean(DistributedSupervisor.class);
     private final String id = UUID.randomUUID().toString();
     private final Room room = supervisor.entity("room", id, Room.class);
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
-    private final AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-            if (event.getLevel().isGreaterOrEqual(Level.WARN)
-                    && event.getLoggerName().matches(".*(apache|springframework|reactor|\\.web\\.).*")) {
-                complaints.add(event + " "
-                        + (event.getThrowableProxy() == null
-                                ? ""
-                                : event.getThrowableProxy().getMessage()));
-            }
-        }
-    };
+    private CapturedOutput output;
+    private int earlierOutput;
 
     @BeforeParameterizedClassInvocation
     static void start(String web) {
@@ -79,14 +64,17 @@ class EventsOverHttpTest {
     }
 
     @BeforeEach
-    void listen() {
-        log.start();
-        ROOT.addAppender(log);
+    void listen(CapturedOutput captured) {
+        output = captured;
+        earlierOutput = output.length();
     }
 
-    @AfterEach
-    void stopListening() {
-        ROOT.detachAppender(log);
+    /** The warnings and errors of the server, Spring's web packages, Reactor and the helper. */
+    private Stream<String> complaints() {
+        return output.getAll()
+                .substring(earlierOutput)
+                .lines()
+                .filter(line -> line.matches(".* (WARN|ERROR) .* (o\\.[as]\\.|r\\.|reactor|\\S*StreamEnds).*"));
     }
 
     private List<Response> browsers(int count, String route) {
@@ -108,7 +96,7 @@ class EventsOverHttpTest {
                         .contains(":open\n", "retry:1000\n")
                         .endsWith(":reconnect\n\n")
                         .doesNotContain("data:"));
-        assertThat(complaints).isEmpty();
+        assertThat(complaints()).isEmpty();
     }
 
     @Test
@@ -129,7 +117,7 @@ class EventsOverHttpTest {
         browsers.forEach(Response::closeConnection);
 
         await().until(() -> supervisor.operations().localStreams().equals(OpenStreams.NONE));
-        assertThat(complaints).isEmpty();
+        assertThat(complaints()).isEmpty();
     }
 
     @Test
@@ -150,7 +138,7 @@ class EventsOverHttpTest {
         supervisor.terminateChild("room:" + id);
 
         assertThat(browser.awaitEnd()).endsWith("event:end\ndata:terminated\n\n");
-        assertThat(complaints).isEmpty();
+        assertThat(complaints()).isEmpty();
         await().until(() -> new Response(server, "/existing/" + id).status() == 404);
     }
 
@@ -162,7 +150,8 @@ class EventsOverHttpTest {
         room.say("fail");
 
         assertThat(browser.awaitEnd()).endsWith("event:end\ndata:failed\n\n").doesNotContain("secret");
-        assertThat(complaints).singleElement().asString().contains(id, "secret forged");
+        assertThat(complaints()).hasSize(1);
+        assertThat(output).contains(id + "' answered with java.lang.IllegalStateException: secret forged");
     }
 
     @Test
@@ -174,7 +163,7 @@ class EventsOverHttpTest {
         supervisor.operations().restart("room:" + id);
 
         browsers.forEach(Response::awaitBreak);
-        assertThat(complaints).isEmpty();
+        assertThat(complaints()).isEmpty();
         browsers.forEach(Response::awaitEnd);
     }
 

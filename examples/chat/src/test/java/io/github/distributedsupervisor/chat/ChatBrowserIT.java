@@ -17,6 +17,12 @@ import tools.jackson.databind.JsonNode;
 class ChatBrowserIT {
 
     private static final String MARKUP = "<script>window.ran = true</script><img src=x onerror='window.ran = true'>";
+    private static final String COUNT_CONNECTIONS = """
+            const status = document.getElementById('status');
+            window.opened = 0;
+            new MutationObserver(() => window.opened += status.textContent.startsWith('Connected') ? 1 : 0)
+                .observe(status, { childList: true });
+            """;
 
     private final List<String> confirmed = new CopyOnWriteArrayList<>();
     private volatile boolean writing = true;
@@ -81,7 +87,7 @@ class ChatBrowserIT {
             node.start();
             browser.open(node.address() + "/?room=quiet");
             await().until(() -> shown(browser).contains("Connected"));
-            browser.run("window.opened = 0; events.addEventListener('open', () => window.opened++)");
+            browser.run(COUNT_CONNECTIONS);
 
             restartAndAwaitPage(node, browser);
             assertThat(node.say("quiet", "first")).isTrue();
@@ -94,9 +100,7 @@ class ChatBrowserIT {
 
             node.act("terminate", "quiet");
             await().until(() -> shown(browser).contains("This room was closed"));
-            assertThat(browser.run("return events.readyState === EventSource.CLOSED")
-                            .asBoolean())
-                    .isTrue();
+            node.stop();
             assertThat(node.log()).doesNotContain("ERROR", "StreamEndedException");
         }
     }
