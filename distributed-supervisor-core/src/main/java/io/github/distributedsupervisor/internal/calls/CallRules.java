@@ -12,7 +12,7 @@ import java.util.Set;
  * What travels between a caller and a child besides the message and its answer.
  *
  * @param answers class names of the unchecked exceptions that are answers for all types of children
- * @param followsCommits whether the state of a child is taken back when the commit of its method fails
+ * @param defaults decides what a turn takes back and what it saves
  */
 public record CallRules(
         Set<String> answers,
@@ -20,7 +20,7 @@ public record CallRules(
         ExceptionWriter writer,
         ExceptionReader reader,
         OnceRules once,
-        boolean followsCommits) {
+        Defaults defaults) {
 
     public static CallRules of(
             Set<String> answers,
@@ -36,7 +36,7 @@ public record CallRules(
                 new ExceptionWriter(exceptions, codec, limits),
                 new ExceptionReader(exceptions, codec),
                 once,
-                defaults.includes(Defaults.V0_4));
+                defaults);
     }
 
     /** Without limits and settings, for a child that runs outside a supervisor. */

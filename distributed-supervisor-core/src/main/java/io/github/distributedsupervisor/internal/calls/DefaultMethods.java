@@ -13,12 +13,31 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the default methods of a child that pass a caller's key on to a method with a request key. A default method runs
  * in the child, so that call is no message and gets no receipt, although it looks as if the caller had made it.
  */
-final class DefaultMethods {
+public final class DefaultMethods {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultMethods.class);
+
+    private static final ClassValue<Map<String, HiddenKey>> CACHE = new ClassValue<>() {
+        @Override
+        protected Map<String, HiddenKey> computeValue(Class<?> child) {
+            Map<String, OnceMethod> onceMethods = OnceMethod.allOf(child);
+            return onceMethods.isEmpty() ? Map.of() : new DefaultMethods(child, onceMethods).find();
+        }
+    };
+
+    /**
+     * A default method that seems to pass a key on.
+     *
+     * @param isParameter whether the key is one of its parameters. Otherwise it may be in one, or be made up
+     */
+    public record HiddenKey(String why, boolean isParameter) {}
 
     private static final int INVOKESPECIAL = 0xb7;
     private static final int INVOKEINTERFACE = 0xb9;
@@ -35,23 +54,21 @@ final class DefaultMethods {
         collectInterfaces(child);
     }
 
-    /** Returns them by signature, each with the reason for refusing its calls. */
-    static Map<String, OnceMethod> thatHideKeys(Class<?> child, Map<String, OnceMethod> onceMethods) {
-        Map<String, OnceMethod> refused = new HashMap<>();
-        if (onceMethods.isEmpty()) {
-            return refused;
-        }
-        DefaultMethods defaults = new DefaultMethods(child, onceMethods);
-        for (Method method : defaults.methods.values()) {
-            Method keyed = method.isDefault() && defaults.keyOf(method) == null ? defaults.keyedBehind(method) : null;
-            if (keyed != null) {
-                String why = "it is a default method, which runs in the child, where the @RequestKey of "
-                        + keyed.getName() + " has no effect. Put @RequestKey on a parameter of " + method.getName()
-                        + " too, or let the callers call " + keyed.getName();
-                refused.put(ChildMethods.signatureOf(method), new OnceMethod(-1, 0, false, List.of(), why));
+    /** Returns those of a child's class by signature, and warns of each once. */
+    public static Map<String, HiddenKey> thatHideKeys(Class<?> child) {
+        return CACHE.get(child);
+    }
+
+    private Map<String, HiddenKey> find() {
+        Map<String, HiddenKey> found = new HashMap<>();
+        for (Method method : methods.values()) {
+            HiddenKey hidden = method.isDefault() && keyOf(method) == null ? keyBehind(method) : null;
+            if (hidden != null) {
+                LOG.warn("a call of {} cannot take effect once, because {}", method, hidden.why());
+                found.put(ChildMethods.signatureOf(method), hidden);
             }
         }
-        return refused;
+        return Map.copyOf(found);
     }
 
     private void collectInterfaces(@Nullable Class<?> type) {
@@ -70,33 +87,40 @@ final class DefaultMethods {
     }
 
     /** A method that makes up a key, or has no parameter from which one could come, promises its callers nothing. */
-    private @Nullable Method keyedBehind(Method method) {
+    private @Nullable HiddenKey keyBehind(Method method) {
         Set<ClassFile.Member> calls = new LinkedHashSet<>();
         follow(method.getDeclaringClass(), nameAndDescriptor(method), calls);
-        if (method.getParameterCount() == 0
-                || calls.stream()
-                        .anyMatch(call -> call.owner().equals(UUID.class.getName())
-                                && call.name().equals("randomUUID"))) {
+        if (calls.stream()
+                .anyMatch(call ->
+                        call.owner().equals(UUID.class.getName()) && call.name().equals("randomUUID"))) {
             return null;
         }
         for (ClassFile.Member call : calls) {
             Method target = interfaces.contains(call.owner()) ? methods.get(call.name() + call.descriptor()) : null;
             OnceMethod once = target == null ? null : keyOf(target);
-            if (target != null && once != null && (once.needsKey() || mayHold(method, target, once))) {
-                return target;
+            HiddenKey hidden = target == null || once == null ? null : keyFor(target, once.keyIndex(), method);
+            if (hidden != null) {
+                return hidden;
             }
         }
         return null;
     }
 
-    /** Whether a parameter can be or contain a key that is optional. */
-    private static boolean mayHold(Method method, Method target, OnceMethod once) {
-        Class<?> key = target.getParameterTypes()[once.keyIndex()];
-        List<Class<?>> own = new ArrayList<>(List.of(method.getParameterTypes()));
+    /** The key can come only from a parameter that the target does not take as it is. */
+    private static @Nullable HiddenKey keyFor(Method target, int keyIndex, Method method) {
         List<Class<?>> passedOn = new ArrayList<>(List.of(target.getParameterTypes()));
-        passedOn.remove(once.keyIndex());
-        passedOn.forEach(own::remove);
-        return own.stream().anyMatch(type -> type == key || !type.isPrimitive());
+        Class<?> key = passedOn.remove(keyIndex);
+        List<Class<?>> others = new ArrayList<>(List.of(method.getParameterTypes()));
+        passedOn.forEach(others::remove);
+        if (others.stream().noneMatch(type -> type == key || !type.isPrimitive())) {
+            return null;
+        }
+        return new HiddenKey(
+                "it is a default method, which runs in the child, where the @RequestKey of " + target.getName()
+                        + " has no effect. Put @RequestKey on a parameter of " + method.getName()
+                        + " too, or let the callers call " + target.getName()
+                        + ". If its callers have no key, move the method's body into the class of the child",
+                others.contains(key));
     }
 
     /** Collects the calls of a method, of its lambdas, and of the private and default methods that they call. */

@@ -100,7 +100,7 @@ final class FieldHashes {
         }
         if (value instanceof Enum<?> constant) {
             shapes.add(constant.getDeclaringClass().getName() + "." + constant.name());
-            below(field, names.of(constant)).sum += mix(position, 1);
+            below(field, namesOf(constant)).sum += mix(position, 1);
         } else if (value instanceof Optional<?> optional) {
             add(field, optional.orElse(null), mix(position, '?'));
         } else if (value instanceof Map<?, ?> map) {
@@ -136,7 +136,7 @@ final class FieldHashes {
 
     private void addFields(Node field, Object owner, List<Field> fields, int position) {
         Class<?> type = owner.getClass();
-        Node node = below(field, names.simpleOf(type));
+        Node node = below(field, namesOf(type));
         node.sum += mix(position, 1);
         if (shapes.add(type.getName())) {
             fields.forEach(each -> shapes.add(type.getName() + "#" + each.getName() + " "
@@ -145,6 +145,18 @@ final class FieldHashes {
         for (Field each : fields) {
             add(below(node, names.of(type, each)), ValueHash.read(each, owner), position);
         }
+    }
+
+    private List<String> namesOf(Class<?> type) {
+        return names.ofClass(type.getName()).stream()
+                .map(name -> name.replace('$', '.'))
+                .toList();
+    }
+
+    private List<String> namesOf(Enum<?> constant) {
+        return namesOf(constant.getDeclaringClass()).stream()
+                .flatMap(type -> names.of(constant).stream().map(name -> type + "." + name))
+                .toList();
     }
 
     /** A number can get another type. */

@@ -90,9 +90,6 @@ final class OnceAnnotations {
             }
         }
         inClasses.forEach(this::requireInInterface);
-        if (!type.isInterface()) { // only the class tells whether a default method is overridden
-            methods.putAll(DefaultMethods.thatHideKeys(type, methods));
-        }
         return Map.copyOf(methods);
     }
 
@@ -119,7 +116,7 @@ final class OnceAnnotations {
         }
         List<String> signatures =
                 declared.stream().map(ChildMethods::signatureOf).distinct().toList();
-        return new OnceMethod(all.keyIndex(), all.keepMillis(), all.needsKey(), signatures, null);
+        return new OnceMethod(all.keyIndex(), all.keepMillis(), all.needsKey(), signatures);
     }
 
     private void requireInInterface(Method method) {

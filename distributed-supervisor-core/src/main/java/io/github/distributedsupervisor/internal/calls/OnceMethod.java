@@ -12,19 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param keepMillis how long a request key is remembered
  * @param needsKey whether a call without a key is refused
  * @param signatures those under which the interfaces declare it, as far as this node knows them
- * @param obstacle why its calls are refused; null unless they are
  */
-public record OnceMethod(
-        int keyIndex,
-        long keepMillis,
-        boolean needsKey,
-        List<String> signatures,
-        @Nullable String obstacle) {
+public record OnceMethod(int keyIndex, long keepMillis, boolean needsKey, List<String> signatures) {
 
     public static final Duration SHORTEST = Duration.ofMinutes(10);
 
     OnceMethod(int keyIndex, long keepMillis, boolean needsKey) {
-        this(keyIndex, keepMillis, needsKey, List.of(), null);
+        this(keyIndex, keepMillis, needsKey, List.of());
     }
 
     /**

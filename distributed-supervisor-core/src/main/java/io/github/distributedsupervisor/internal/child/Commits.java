@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -68,7 +69,7 @@ final class Commits {
     }
 
     private boolean followsCommits() {
-        return services.calls().followsCommits();
+        return services.calls().defaults().includes(Defaults.V0_4);
     }
 
     private byte @Nullable [] copyOfState(Child target) {

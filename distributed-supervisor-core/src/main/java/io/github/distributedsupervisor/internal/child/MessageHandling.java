@@ -1,12 +1,15 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
+import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -45,6 +48,7 @@ final class MessageHandling {
     private volatile Set<String> answers;
     private MessageTraits traits = MessageTraits.NONE;
     private Map<String, OnceMethod> onceMethods = Map.of();
+    private Map<String, DefaultMethods.HiddenKey> hiddenKeys = Map.of();
     private @Nullable OnceCalls once;
 
     MessageHandling(String name, ChildInstance instance, ProcessServices services, InstanceMaker maker) {
@@ -66,6 +70,7 @@ final class MessageHandling {
         Class<?> type = factory == null ? child.getClass() : factory.classOf(child);
         traits = MessageTraits.of(type);
         onceMethods = OnceMethod.allOf(type);
+        hiddenKeys = DefaultMethods.thatHideKeys(type);
         if (factory != null) {
             factory.reportTransactions(child, instance.commits::begin);
             factory.attach(child, new TaskMailbox(name, instance.process().mailbox(), services));
@@ -103,7 +108,19 @@ final class MessageHandling {
         Envelope.Kind kind = delivery.envelope().kind();
         boolean numbered = kind == Envelope.Kind.INVOKE_ONCE;
         if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
-                || !(numbered || (kind == Envelope.Kind.INVOKE && onceMethods.containsKey(signature)))) {
+                || !(numbered || kind == Envelope.Kind.INVOKE)) {
+            return delivery;
+        }
+        DefaultMethods.HiddenKey hidden = hiddenKeys.get(signature);
+        if (hidden != null
+                && (hidden.isParameter() || services.calls().defaults().includes(Defaults.V0_4))) {
+            delivery.reply(Reply.Failed.of(
+                    Rejection.UNSUPPORTED,
+                    "on node '" + services.node().get().name() + "' cannot promise that " + signature
+                            + " takes effect once, because " + hidden.why()));
+            return null;
+        }
+        if (!numbered && !onceMethods.containsKey(signature)) {
             return delivery;
         }
         try {

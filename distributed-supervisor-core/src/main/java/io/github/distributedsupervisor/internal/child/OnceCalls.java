@@ -47,10 +47,9 @@ final class OnceCalls {
     @Nullable
     Delivery admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
-        OnceMethod method =
-                declared != null && (number == null || declared.keyIndex() >= 0 || declared.obstacle() != null)
-                        ? declared
-                        : Objects.requireNonNull(number).method();
+        OnceMethod method = declared != null && (number == null || declared.keyIndex() >= 0)
+                ? declared
+                : Objects.requireNonNull(number).method();
         Reply refusal = refusalOf(method, message);
         if (refusal != null) {
             delivery.reply(refusal);
@@ -83,11 +82,9 @@ final class OnceCalls {
 
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
         OnceRules rules = services.calls().once();
-        String unsafe = method.obstacle() != null
-                ? method.obstacle()
-                : instance.isDurable()
-                        ? rules.whyUnsafe()
-                        : "its state is not saved with each call. Annotate its class with @Durable";
+        String unsafe = instance.isDurable()
+                ? rules.whyUnsafe()
+                : "its state is not saved with each call. Annotate its class with @Durable";
         String why = unsafe != null ? unsafe : rules.earlierNodes();
         if (why != null) {
             return Reply.Failed.of(

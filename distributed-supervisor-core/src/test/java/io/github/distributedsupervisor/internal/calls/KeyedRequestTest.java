@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.codec.Versions;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -155,6 +156,10 @@ class KeyedRequestTest {
 
     record Refund(String article, Object count) {}
 
+    interface Elsewhere {
+        record Order(String reason) {}
+    }
+
     private KeyedRequest request(String method, Object value) {
         return new KeyedRequest(METHOD, new Object[] {method + "(java.lang.Object)", value}, Map.of(), codec);
     }
@@ -175,6 +180,8 @@ class KeyedRequestTest {
                         new Order("a", TimeUnit.HOURS),
                         new Order("a", new Refund("a", 1)),
                         new Refund("a", 1),
+                        new Elsewhere.Order("a"),
+                        new Order("a", ChronoUnit.DAYS),
                         Set.of(new Order("a", 1), new Order("b", 2)),
                         Set.of(new Order("a", 2), new Order("b", 1)),
                         List.of(new Order("a", 1), new Refund("a", 1)),
@@ -195,7 +202,7 @@ class KeyedRequestTest {
         KeyedRequest request = new KeyedRequest(METHOD, call, Map.of("tenant", "acme"), codec);
         assertThat(HexFormat.of().formatHex(request.details(true)))
                 .isEqualTo(
-                        "01cbb4e8aacd75182238a53d38a2d319e5b4b3af5801a5e100000000011eec0aa84faa0263dd4bd0827f00bcb0000000000199dc0aa84faa00");
+                        "01cbb4e8aacd75182238a53d38a2d319e5b4b3af5801a5e100000000011a3d0aa84faa0263dd4bd0827f00bcb00000000001b0f80aa84faa00");
 
         List<Order> many =
                 IntStream.range(0, 2_000).mapToObj(i -> new Order("a", i)).toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
@@ -12,6 +13,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.exception.OnceUnsupportedException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +91,11 @@ class InheritedKeysTest {
             return apply(key, 1);
         }
 
+        @Once
+        default int tip(Integer cents) {
+            return apply("tip-" + System.nanoTime(), cents);
+        }
+
         default int withoutKey(int cents) {
             return apply(UUID.randomUUID().toString(), cents);
         }
@@ -147,6 +154,7 @@ class InheritedKeysTest {
     static void start() {
         cluster = SupervisorCluster.builder()
                 .nodes(1)
+                .defaults(Defaults.V0_4)
                 .database(Duration.ofMinutes(1))
                 .recordsInDatabase()
                 .childTypes(List.of(AccountChild.class))
@@ -211,6 +219,15 @@ class InheritedKeysTest {
         assertThat(List.of(deposits.two("k"), deposits.two("k"), deposits.overridden("k")))
                 .containsOnly(2);
         assertThat(deposits.withoutKey(3)).isEqualTo(5);
+        assertThat(deposits.tip(1)).isEqualTo(6);
+    }
+
+    @Test
+    void earlierDefaultsRefuseOnlyAKeyThatIsAParameter() {
+        Deposits deposits = ChildProbe.of(AccountChild.class).start().as(Deposits.class);
+
+        assertThatThrownBy(() -> deposits.one("k")).isInstanceOf(OnceUnsupportedException.class);
+        assertThat(deposits.of(new Request("k", new Amount(1)))).isEqualTo(1);
     }
 
     interface Work<R> {
