@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.constraints.Positive;
@@ -108,6 +109,7 @@ class ProblemDetailsTest {
                 case "unpaid" -> new Unpaid();
                 case "unsendable" -> new Unsendable();
                 case "throttled" -> new Throttled();
+                case "busy" -> new RetryLaterException("secret");
                 default -> new IllegalStateException("secret");
             };
         }
@@ -224,6 +226,7 @@ class ProblemDetailsTest {
             expect("unavailable", 503, "1");
             expect("full", 503, "1");
             expect("moved", 503, "1");
+            expect("busy", 503, "1");
             expect("late", 504, "");
             expect("unknown", 504, "");
             expect("repeated", 409, "");

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
@@ -61,6 +62,7 @@ class ServerSentEventsTest {
                         new NodeUnavailableException("standby"),
                         new ChildUnavailableException("moving"),
                         new ChildCallTimeoutException("late"),
+                        new RetryLaterException("the provider is down"),
                         new SupervisorClosedException("closed"),
                         new TimeoutException("of an operator"),
                         Exceptions.retryExhausted("given up", ended(Reason.MOVED)),

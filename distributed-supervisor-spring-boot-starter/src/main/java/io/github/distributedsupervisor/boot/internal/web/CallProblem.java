@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -100,15 +101,25 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                             "The request was carried out earlier, but its answer is no longer available.");
         }
         if (wasNotDelivered(failure) || failure instanceof StreamEndedException) {
-            CallProblem problem =
-                    with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
-            problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
-            return problem;
+            return tryAgain("The request could not be delivered. Try again.");
+        }
+        if (failure instanceof RetryLaterException) {
+            return refusedForNow();
         }
         if (failure instanceof ChildCallTimeoutException || failure instanceof OutcomeUnknownException) {
             return with(HttpStatus.GATEWAY_TIMEOUT, "The request may or may not have been carried out.");
         }
         return with(HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed.");
+    }
+
+    private static CallProblem refusedForNow() {
+        return tryAgain("The request cannot be carried out now. Try again.");
+    }
+
+    private static CallProblem tryAgain(String detail) {
+        CallProblem problem = with(HttpStatus.SERVICE_UNAVAILABLE, detail);
+        problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
+        return problem;
     }
 
     private static CallProblem answerIsGone() {
@@ -122,6 +133,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
 
     private static @Nullable CallProblem ofAnswer(ChildInvocationException answer) {
         Throwable copy = answer.getCause();
+        if (copy instanceof RetryLaterException) {
+            return refusedForNow();
+        }
         if (copy instanceof ErrorResponse response) {
             return new CallProblem(response.getBody(), response.getHeaders());
         }

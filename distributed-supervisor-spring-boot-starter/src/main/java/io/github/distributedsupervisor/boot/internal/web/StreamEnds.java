@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.web;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
 import java.util.Set;
@@ -38,6 +39,7 @@ public final class StreamEnds {
             return !ofSource.crashed() && cause != null && isTemporary(cause);
         }
         return CallProblem.wasNotDelivered(failure)
+                || failure instanceof RetryLaterException
                 || failure instanceof ChildCallTimeoutException
                 || failure instanceof OutcomeUnknownException
                 || failure instanceof TimeoutException;
