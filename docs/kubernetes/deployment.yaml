@@ -61,7 +61,7 @@ spec:
             - name: DISTRIBUTEDSUPERVISOR_CALLTIMEOUT # long enough to wait for a failover
               value: 10s
             - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.3
+              value: v0.4
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
               value: ticker-wall
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_INTERFACE # the address of the pod, which need not be a private one

@@ -22,7 +22,8 @@ public enum Defaults {
 
     /**
      * Recommended. In addition to {@link #V0_3}, only the user and tenant that made a call get its receipt, a failed commit
-     * takes back the state, and the starter refuses unresolved placeholders and answers a lost answer with another status.
+     * takes back the state, a default method that may hide a key is refused, and the starter refuses unresolved placeholders
+     * and answers a lost answer with status 410.
      */
     V0_4("v0.4");
 
