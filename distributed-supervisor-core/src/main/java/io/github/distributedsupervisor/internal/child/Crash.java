@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
+
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -39,10 +42,17 @@ public enum Crash {
             return LogText.of(
                     ", because a call failed: " + FailureText.messageOf(cause) + FailureText.adviceOnWrapper(cause));
         }
-        return failure instanceof RuntimeException && failure.getClass() != SupervisorException.class
+        return failure instanceof RuntimeException && !isOfTheLibrary(failure)
                 ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
                         + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
                         + ".class), or for all types with distributed-supervisor.answers"
                 : "";
+    }
+
+    /** Such as the refusal of a state, which is a crash whatever is listed. */
+    private static boolean isOfTheLibrary(Throwable failure) {
+        return failure.getClass() == SupervisorException.class
+                || failure instanceof InvalidMessageException
+                || failure instanceof MessageTooLargeException;
     }
 }

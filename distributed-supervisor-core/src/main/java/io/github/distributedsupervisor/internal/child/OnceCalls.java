@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.DefaultMethods;
+import io.github.distributedsupervisor.Defaults;
+
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
@@ -62,6 +65,7 @@ final class OnceCalls {
     private final Reminders reminders;
     private final FailedCommits commits;
     private Map<String, OnceMethod> methods = Map.of();
+    private Map<String, DefaultMethods.HiddenKey> hiddenKeys = Map.of();
 
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
@@ -77,6 +81,7 @@ final class OnceCalls {
     /** Reads the annotations of a new child's class. */
     void begin(Class<?> type) {
         methods = OnceMethod.allOf(type);
+        hiddenKeys = DefaultMethods.thatHideKeys(type);
     }
 
     /** Decides whether the method of a message runs. Null for a message that nobody repeats, which always does. */
@@ -84,8 +89,14 @@ final class OnceCalls {
     Verdict admit(Delivery delivery, Object message) {
         Envelope.Kind kind = delivery.envelope().kind();
         if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
-                || !(kind == Envelope.Kind.INVOKE_ONCE
-                        || (kind == Envelope.Kind.INVOKE && methods.containsKey(signature)))) {
+                || !(kind == Envelope.Kind.INVOKE_ONCE || kind == Envelope.Kind.INVOKE)) {
+            return null;
+        }
+        DefaultMethods.HiddenKey hidden = hiddenKeys.get(signature);
+        if (hidden != null && (hidden.isParameter() || services.calls().defaults().includes(Defaults.V0_4))) {
+            return new Answered(cannotPromise(Rejection.UNSUPPORTED, signature, hidden.why()));
+        }
+        if (kind == Envelope.Kind.INVOKE && !methods.containsKey(signature)) {
             return null;
         }
         try {
@@ -100,10 +111,9 @@ final class OnceCalls {
     /** @param declared the method as the class of the child declares it; null if only the sender knows its annotations */
     private @Nullable Verdict admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
-        OnceMethod method =
-                declared != null && (number == null || declared.keyIndex() >= 0 || declared.obstacle() != null)
-                        ? declared
-                        : Objects.requireNonNull(number).method();
+        OnceMethod method = declared != null && (number == null || declared.keyIndex() >= 0)
+                ? declared
+                : Objects.requireNonNull(number).method();
         Reply refusal = refusalOf(method, message);
         if (refusal != null) {
             return new Answered(refusal);
@@ -128,18 +138,19 @@ final class OnceCalls {
         return reply != null ? new Answered(reply) : begin(call, method.keepMillis(), deadline);
     }
 
+    private Reply cannotPromise(Rejection rejection, @Nullable Object method, String why) {
+        return Reply.Failed.of(
+                rejection, onThisNode() + " cannot promise that " + method + " takes effect once, because " + why);
+    }
+
     private @Nullable Reply refusalOf(OnceMethod method, @Nullable Object[] message) {
         OnceRules rules = services.calls().once();
-        String unsafe = method.obstacle() != null
-                ? method.obstacle()
-                : parts.child().isDurable()
-                        ? rules.whyUnsafe()
-                        : "its state is not saved with each call. Annotate its class with @Durable";
+        String unsafe = parts.child().isDurable()
+                ? rules.whyUnsafe()
+                : "its state is not saved with each call. Annotate its class with @Durable";
         String why = unsafe != null ? unsafe : rules.earlierNodes();
         if (why != null) {
-            return Reply.Failed.of(
-                    unsafe != null ? Rejection.UNSUPPORTED : Rejection.EARLIER_NODE,
-                    onThisNode() + " cannot promise that " + message[0] + " takes effect once, because " + why);
+            return cannotPromise(unsafe != null ? Rejection.UNSUPPORTED : Rejection.EARLIER_NODE, message[0], why);
         }
         String key = method.keyIn(message);
         boolean missing = key == null ? method.needsKey() : key.isBlank();

@@ -48,6 +48,8 @@ final class KnownNodes {
     /** The number of children that all other nodes have got from this one. */
     private volatile int announcedChildren;
 
+    private volatile String bottleneck = "";
+
     KnownNodes(
             HazelcastInstance hazelcast,
             PartitionTable partitions,
@@ -78,6 +80,10 @@ final class KnownNodes {
             return NodeState.ABSENT;
         }
         return state == NodeState.READY && (load.hangs() || guard.isHindered()) ? NodeState.HANGING : state;
+    }
+
+    void setBottleneck(String newBottleneck) {
+        this.bottleneck = newBottleneck;
     }
 
     synchronized void become(NodeState newState) {
@@ -128,7 +134,8 @@ final class KnownNodes {
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 FormatAgreement.NEWEST,
                 guard.standing(),
-                true);
+                true,
+                bottleneck);
     }
 
     SupervisorNode describeSelf() {

@@ -207,7 +207,7 @@ final class GraphWriter implements RefWriter {
             return unfit;
         }
         String why = Failures.reasonOf(failure);
-        return new Unfit("in the field '" + field + "' of " + type + ": " + why, failure, true);
+        return new Unfit(Refusals.inField(member.field().getDeclaringClass(), field, why), failure, true);
     }
 
     private void writeAll(MemoryBuffer buffer, @Nullable Object[] values) {

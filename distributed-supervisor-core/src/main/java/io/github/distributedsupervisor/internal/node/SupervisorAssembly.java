@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
+
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -115,6 +117,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +152,8 @@ public final class SupervisorAssembly {
             ClassLoader classLoader,
             @Nullable ChildStore store,
             Settings settings,
-            CallRules calls) {
+            CallRules calls,
+            @Nullable Supplier<Optional<String>> bottleneck) {
 
         public Plan {
             factories = Map.copyOf(factories);
@@ -289,8 +293,9 @@ public final class SupervisorAssembly {
                 threads.timer(),
                 new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space)));
         HostList hostList = new HostList(settings.nodes(), directory);
+        Bottlenecks bottlenecks = new Bottlenecks(directory, time);
         TimeoutCauses causes =
-                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, hostList::problem, time);
+                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, hostList::problem, bottlenecks, time);
         Messenger messenger = new Messenger(
                 channels.get(),
                 streams,
@@ -352,6 +357,8 @@ public final class SupervisorAssembly {
         transport.attach(new HazelcastTransport.ThroughStreams(streams, parts.requests()));
         runtime.get().attach();
         channels.get().start();
+        Optional.ofNullable(plan.bottleneck())
+                .ifPresent(own -> bottlenecks.watch(own, threads.timer().on(threads.queries())));
         return supervisor.get();
     }
 

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -149,7 +151,8 @@ class SupervisorFactory {
                     "distributed-supervisor.store.type is 'jdbc', but the application has no DataSource, or several of"
                             + " which none is primary, or not the module spring-boot-jdbc.",
                     "Add spring-boot-starter-jdbc and the driver of your database, and set spring.datasource.url; or"
-                            + " mark one DataSource bean with @Primary; or set distributed-supervisor.store.type=none.");
+                            + " mark one DataSource bean with @Primary; or name one supervisorStoreDataSource; or set"
+                            + " distributed-supervisor.store.type=none.");
         }
         return stores;
     }
@@ -221,7 +224,10 @@ class SupervisorFactory {
     }
 
     private ChildDeclarations declarations(String bean) {
-        ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(beans.specs(bean));
+        var specs = beans.specs(bean);
+        SpecPlaceholders.check(
+                specs, environment, Defaults.parse(propertiesOf(bean).defaults()));
+        ChildDeclarations declarations = new ChildDeclarations(ChildTypes.find(beanFactory)).beans(specs);
         if (first.supervisors().containsKey(bean)) {
             return declarations.properties(
                     FurtherSupervisors.childrenOf(bean, environment),

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.Schedule;
+
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
@@ -7,6 +9,7 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
+import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -25,7 +28,6 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
@@ -41,6 +43,7 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.util.StringValueResolver;
 
 /**
  * Finds the methods and beans with {@link OncePerCluster}, and declares a child for each. Each child has its own type,
@@ -121,7 +124,11 @@ public final class OncePerClusterBeans {
                 bean,
                 new Found(
                         origin,
-                        arguments -> new LifecycleChild(beanFactory.getBean(bean, SmartLifecycle.class), permit),
+                        arguments -> {
+                            SmartLifecycle lifecycle = beanFactory.getBean(bean, SmartLifecycle.class);
+                            return new LifecycleChild(
+                                    lifecycle, permit, new BeanWatch(bean, lifecycle, annotation.restartIfStopped()));
+                        },
                         Shutdown.infinity(),
                         false));
     }
@@ -138,6 +145,11 @@ public final class OncePerClusterBeans {
 
     private void addMethod(String bean, Method method, OncePerCluster annotation) {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
+        if (annotation.restartIfStopped()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(origin) + " has restartIfStopped, which is only for lifecycle beans.",
+                    "Remove restartIfStopped. A listener that stops after an error is restarted without it.");
+        }
         Set<Scheduled> scheduled =
                 AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
         if (scheduled.isEmpty() && Broker.listens(method)) {
@@ -201,7 +213,11 @@ public final class OncePerClusterBeans {
         add(
                 annotation,
                 name,
-                new Found(origin, arguments -> new LifecycleChild(listener, permit), Shutdown.infinity(), false));
+                new Found(
+                        origin,
+                        arguments -> new LifecycleChild(listener, permit, listener),
+                        Shutdown.infinity(),
+                        false));
     }
 
     /** Takes the listeners of methods with the annotation. */
@@ -225,7 +241,7 @@ public final class OncePerClusterBeans {
     }
 
     private List<Schedule> schedules(String bean, Method method, Set<Scheduled> scheduled, String origin) {
-        EmbeddedValueResolver placeholders = new EmbeddedValueResolver(beanFactory);
+        StringValueResolver placeholders = Placeholders.explaining(beanFactory);
         Runnable call = new ScheduledMethod(beanFactory, bean, method);
         try {
             return scheduled.stream()
@@ -246,7 +262,7 @@ public final class OncePerClusterBeans {
         }
         String name;
         try {
-            String given = new EmbeddedValueResolver(beanFactory).resolveStringValue(annotation.value());
+            String given = Placeholders.explaining(beanFactory).resolveStringValue(annotation.value());
             name = StringUtils.hasText(given) ? given : defaultName;
             ChildSpec.of(TYPE).name(name); // checks it
         } catch (IllegalArgumentException e) {

@@ -17,6 +17,12 @@ import tools.jackson.databind.JsonNode;
 class ChatBrowserIT {
 
     private static final String MARKUP = "<script>window.ran = true</script><img src=x onerror='window.ran = true'>";
+    private static final String COUNT_CONNECTIONS = """
+            const status = document.getElementById('status');
+            window.opened = 0;
+            new MutationObserver(() => window.opened += status.textContent.startsWith('Connected') ? 1 : 0)
+                .observe(status, { childList: true });
+            """;
 
     private final List<String> confirmed = new CopyOnWriteArrayList<>();
     private volatile boolean writing = true;
@@ -71,6 +77,38 @@ class ChatBrowserIT {
         } finally {
             writing = false;
         }
+    }
+
+    @Test
+    void pageOutlastsRestartsOfAQuietRoomAndLearnsOfItsEnd() throws Exception {
+        assumeTrue(System.getProperty("postgresql.url") != null, "put .ci/postgresql before the command");
+        try (Browser browser = Browser.start();
+                ChatNode node = new ChatNode()) {
+            node.start();
+            browser.open(node.address() + "/?room=quiet");
+            await().until(() -> shown(browser).contains("Connected"));
+            browser.run(COUNT_CONNECTIONS);
+
+            restartAndAwaitPage(node, browser);
+            assertThat(node.say("quiet", "first")).isTrue();
+            await().until(() -> texts(browser).contains("first"));
+            restartAndAwaitPage(node, browser);
+            restartAndAwaitPage(node, browser); // after a response without any id
+            assertThat(node.say("quiet", "second")).isTrue();
+            await().until(() -> texts(browser).contains("second"));
+            assertThat(texts(browser)).containsExactly("first", "second");
+
+            node.act("terminate", "quiet");
+            await().until(() -> shown(browser).contains("This room was closed"));
+            node.stop();
+            assertThat(node.log()).doesNotContain("ERROR", "StreamEndedException");
+        }
+    }
+
+    private static void restartAndAwaitPage(ChatNode node, Browser browser) {
+        int before = browser.run("return window.opened").asInt();
+        node.act("restart", "quiet");
+        await().until(() -> browser.run("return window.opened").asInt() > before);
     }
 
     private static void markupStaysText(Browser writer, Browser reader) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.AnswerNotKeptException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
@@ -11,6 +12,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
@@ -43,9 +45,9 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
     private static final Logger LOGGER = LoggerFactory.getLogger(CallProblem.class);
 
     /** Null when the failure is the application's own. */
-    static @Nullable CallProblem of(Throwable failure) {
+    static @Nullable CallProblem of(Throwable failure, Defaults defaults) {
         if (failure instanceof CompletionException || failure instanceof ExecutionException) {
-            return failure.getCause() == null ? null : of(failure.getCause());
+            return failure.getCause() == null ? null : of(failure.getCause(), defaults);
         }
         if (failure instanceof ChildInvocationException invocation && !invocation.crashed()) {
             return ofAnswer(invocation);
@@ -55,16 +57,25 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                 || failure instanceof SupervisorClosedException)) {
             return null;
         }
-        CallProblem problem = ofLibrary(failure);
+        CallProblem problem = ofLibrary(failure, defaults);
         LOGGER.atLevel(problem.body.getStatus() < 500 ? Level.DEBUG : Level.WARN)
-                .log(
-                        "A request is answered with status {}: {}",
-                        problem.body.getStatus(),
-                        failure.toString().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " "));
+                .log("A request is answered with status {}: {}", problem.body.getStatus(), oneLine(failure));
         return problem;
     }
 
-    private static CallProblem ofLibrary(Throwable failure) {
+    /** A message may contain text of users, which must not forge lines of the log. */
+    static String oneLine(Throwable failure) {
+        return failure.toString().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
+    }
+
+    static boolean wasNotDelivered(Throwable failure) {
+        return failure instanceof ChildUnavailableException
+                || failure instanceof MailboxFullException
+                || failure instanceof NodeUnavailableException
+                || failure instanceof SupervisorClosedException;
+    }
+
+    private static CallProblem ofLibrary(Throwable failure, Defaults defaults) {
         if (failure instanceof ChildNotFoundException
                 || (failure instanceof StreamEndedException ended
                         && ended.reason() == StreamEndedException.Reason.TERMINATED)) {
@@ -82,18 +93,18 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
             return with(HttpStatus.CONFLICT, "This id is taken.");
         }
         if (failure instanceof AnswerNotKeptException) {
-            return with(
-                    HttpStatus.CONFLICT, "The request was carried out earlier, but its answer is no longer available.");
+            // 409 tells a client with an Idempotency-Key to repeat its request, and 422 to correct it
+            return defaults.includes(Defaults.V0_4)
+                    ? answerIsGone()
+                    : with(
+                            HttpStatus.CONFLICT,
+                            "The request was carried out earlier, but its answer is no longer available.");
         }
-        if (failure instanceof ChildUnavailableException
-                || failure instanceof MailboxFullException
-                || failure instanceof NodeUnavailableException
-                || failure instanceof SupervisorClosedException
-                || failure instanceof StreamEndedException) {
-            CallProblem problem =
-                    with(HttpStatus.SERVICE_UNAVAILABLE, "The request could not be delivered. Try again.");
-            problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
-            return problem;
+        if (wasNotDelivered(failure) || failure instanceof StreamEndedException) {
+            return tryAgain("The request could not be delivered. Try again.");
+        }
+        if (failure instanceof RetryLaterException) {
+            return refusedForNow();
         }
         if (failure instanceof ChildCallTimeoutException || failure instanceof OutcomeUnknownException) {
             return with(HttpStatus.GATEWAY_TIMEOUT, "The request may or may not have been carried out.");
@@ -101,8 +112,30 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         return with(HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed.");
     }
 
+    private static CallProblem refusedForNow() {
+        return tryAgain("The request cannot be carried out now. Try again.");
+    }
+
+    private static CallProblem tryAgain(String detail) {
+        CallProblem problem = with(HttpStatus.SERVICE_UNAVAILABLE, detail);
+        problem.headers.set(HttpHeaders.RETRY_AFTER, "1");
+        return problem;
+    }
+
+    private static CallProblem answerIsGone() {
+        CallProblem problem = with(
+                HttpStatus.GONE,
+                "The request was carried out earlier, but its answer is no longer available."
+                        + " Do not send it again, with this key or a new one.");
+        problem.body.setTitle("Already carried out");
+        return problem;
+    }
+
     private static @Nullable CallProblem ofAnswer(ChildInvocationException answer) {
         Throwable copy = answer.getCause();
+        if (copy instanceof RetryLaterException) {
+            return refusedForNow();
+        }
         if (copy instanceof ErrorResponse response) {
             return new CallProblem(response.getBody(), response.getHeaders());
         }

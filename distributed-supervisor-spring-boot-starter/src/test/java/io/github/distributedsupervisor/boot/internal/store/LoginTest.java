@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.codec.Purpose;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -120,7 +122,7 @@ class LoginTest {
             }
         };
         try (StoreConnections connections = new StoreConnections(new Connector(source, true, Dialect.H2), 2)) {
-            Statements.Runner list = new Statements(connections, Dialect.H2, null).of(Purpose.MEMBERSHIP);
+            Statements.Runner list = new Statements(connections, Dialect.H2, null, "").of(Purpose.MEMBERSHIP);
             assertThatThrownBy(() -> list.exists("SELECT 1")).hasMessageContaining("the login has no answer yet");
             await().ignoreExceptions().until(() -> list.exists("SELECT 1"));
         } finally {
