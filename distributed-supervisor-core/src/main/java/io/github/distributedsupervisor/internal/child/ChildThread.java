@@ -19,7 +19,7 @@ final class ChildThread {
     /** What the instance has to do. */
     interface Steps {
 
-        /** @param watched whether somebody has asked to hear of the next work */
+        /** Runs the steps that are due. {@code watched} says whether somebody has asked to hear of the next work. */
         void runSteps(boolean watched);
 
         boolean anyLeft();

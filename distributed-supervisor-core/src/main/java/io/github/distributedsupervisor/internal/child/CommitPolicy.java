@@ -83,7 +83,7 @@ interface CommitPolicy {
             ahead = null;
             CompletableFuture<Checkpoint> earlier = last;
             last = owner.save(sameState ? change.withoutState() : change, Confirmation.DURABLE);
-            if (!earlier.isDone() && !earlier.equals(last)) { // a record has all earlier changes
+            if (!earlier.isDone()) { // a record has all earlier changes
                 var unused = last.thenAcceptAsync(earlier::complete, Runnable::run);
             }
             return last;

@@ -27,7 +27,7 @@ final class HeldAnswers {
     /** Something that may leave only when the changes behind it are saved. */
     interface Answer {
 
-        /** @param failure why that is not certain; null when it is. Runs no code of the application */
+        /** Sends the answer, or with a failure why its commit is not certain. Runs no code of the application. */
         void release(@Nullable Throwable failure);
 
         /** Called on the child's thread, before it is held. */
@@ -63,6 +63,7 @@ final class HeldAnswers {
     }
 
     /** Releases an answer when a commit is confirmed or has failed, and all earlier answers have left. */
+    @SuppressWarnings("ReferenceEquality") // the same commit is meant
     void releaseAfter(CompletableFuture<?> commit, Answer answer) {
         if (commit.isDone() && isEmpty()) {
             answer.release(failureOf(commit));
@@ -72,7 +73,7 @@ final class HeldAnswers {
         boolean first;
         synchronized (this) {
             held = held == null ? new ArrayDeque<>() : held;
-            first = held.isEmpty() || !held.getLast().commit().equals(commit);
+            first = held.isEmpty() || held.getLast().commit() != commit;
             held.add(new Held(commit, answer, size));
             count(size);
             lookLater();

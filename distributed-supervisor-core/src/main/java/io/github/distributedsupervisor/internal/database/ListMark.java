@@ -11,7 +11,7 @@ public interface ListMark {
 
     /** Creates the steps of a node that wants the mark. */
     interface Factory {
-        /** @param onProgress asks for a turn; any thread */
+        /** Creates the steps. They call {@code onProgress} on any thread to ask for a turn. */
         ListMark create(NodeContext context, GroupGuard guard, Runnable onProgress);
     }
 

@@ -27,6 +27,8 @@ public record ChildChange(
     public static final ChildChange NONE = ofState(null, null);
 
     /**
+     * How a run of a schedule or reminder has ended.
+     *
      * @param again when a reminder is due next, in epoch millis; null for never
      * @param announced whether the child does nothing until its record announces its next run
      */
@@ -44,7 +46,7 @@ public record ChildChange(
         return new ChildChange(null, null, reminders, endOfRun, false);
     }
 
-    /** @param receipts what the tombstone keeps; null for those that are saved already */
+    /** Ends the child. Its tombstone keeps the given receipts, or with null those that are saved already. */
     public static ChildChange ofTermination(byte @Nullable [] receipts) {
         return new ChildChange(null, receipts, Map.of(), null, true);
     }
