@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.exception.InvalidMessageException;
-import io.github.distributedsupervisor.exception.MessageTooLargeException;
-
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;

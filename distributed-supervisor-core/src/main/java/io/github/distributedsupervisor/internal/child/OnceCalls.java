@@ -1,9 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.Defaults;
-
 import io.github.distributedsupervisor.internal.calls.CallNumber;
+import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.calls.Rejection;
@@ -93,7 +92,8 @@ final class OnceCalls {
             return null;
         }
         DefaultMethods.HiddenKey hidden = hiddenKeys.get(signature);
-        if (hidden != null && (hidden.isParameter() || services.calls().defaults().includes(Defaults.V0_4))) {
+        if (hidden != null
+                && (hidden.isParameter() || services.calls().defaults().includes(Defaults.V0_4))) {
             return new Answered(cannotPromise(Rejection.UNSUPPORTED, signature, hidden.why()));
         }
         if (kind == Envelope.Kind.INVOKE && !methods.containsKey(signature)) {

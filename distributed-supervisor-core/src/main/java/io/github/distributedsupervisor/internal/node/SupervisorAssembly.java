@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
-
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -66,6 +64,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
@@ -294,8 +293,8 @@ public final class SupervisorAssembly {
                 new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, time);
-        TimeoutCauses causes =
-                new TimeoutCauses(host, settings.childThreads(), threads::childrenWait, hostList::problem, bottlenecks, time);
+        TimeoutCauses causes = new TimeoutCauses(
+                host, settings.childThreads(), threads::childrenWait, hostList::problem, bottlenecks, time);
         Messenger messenger = new Messenger(
                 channels.get(),
                 streams,

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.internal.host.ChildTypes;
-
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
@@ -9,6 +7,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.internal.host.ChildTypes;
-
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -16,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.features;
 
-import io.github.distributedsupervisor.boot.applications.Applications;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -249,7 +249,8 @@ class TurnsTest {
         long first = incarnationOf("durable:crash-" + turn);
 
         var unused = order.playAsync(script("begin-" + turn, (context, lines) -> {
-            Runnable paying = () -> assertThat(SCRIPTS.get(pay).apply(context, lines)).isNull();
+            Runnable paying =
+                    () -> assertThat(SCRIPTS.get(pay).apply(context, lines)).isNull();
             switch (turn) {
                 case "call" -> paying.run();
                 case "timer" -> context.schedule(Duration.ZERO, paying);

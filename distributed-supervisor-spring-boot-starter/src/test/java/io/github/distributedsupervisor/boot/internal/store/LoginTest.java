@@ -1,13 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.internal.codec.Purpose;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import io.github.distributedsupervisor.internal.codec.Purpose;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
