@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
 import io.github.distributedsupervisor.exception.MailboxFullException;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.io.Serial;
 import java.lang.reflect.AnnotatedElement;

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -14,7 +14,6 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;

@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.RestartIntensity;
-import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.boot.applications.Applications;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.spi.StoredChild;

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.FencedStore;

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.group.Group;
 import java.sql.SQLException;
 import java.util.List;

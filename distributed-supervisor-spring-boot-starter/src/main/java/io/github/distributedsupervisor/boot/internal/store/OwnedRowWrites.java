@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.store.Statements.ArrayOf;
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.StoreConnections.Place;
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.sql.PreparedStatement;

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import io.github.distributedsupervisor.internal.codec.Purpose;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
