@@ -131,6 +131,12 @@ class RowRulesTest {
             script.run(TOLERANCE);
             late.takesAnswered.complete(true);
             script.run(LEASE);
+
+            // the referee sees an instance only when it handles something, and it may be stopped before
+            assertThat(script.begun)
+                    .extracting(SimulatedProcess::incarnation)
+                    .as("the incarnations that have begun")
+                    .isSorted();
         });
     }
 
