@@ -20,6 +20,9 @@ public final class ReceiptFrame {
     /** An outline keeps just as many bytes. */
     private static final int HEAD = 16;
 
+    /** The receipts begin with the number of their senders, and so many bytes for each. */
+    private static final int SENDER = 32;
+
     private ReceiptFrame() {}
 
     /** Creates a frame, whose position is where the caller must write the receipts. */
@@ -66,6 +69,35 @@ public final class ReceiptFrame {
             return saved;
         }
         return endOf(saved) == saved.length ? null : Arrays.copyOfRange(saved, endOf(saved), saved.length);
+    }
+
+    /** The receipts of both without a state; null when there are none. Of two for one call, a reader keeps the later. */
+    @SuppressWarnings("ByteBufferBackingArray") // the frame is a whole array
+    static byte @Nullable [] union(byte @Nullable [] earlier, byte @Nullable [] later) {
+        if (later == null || !isIn(later)) {
+            return earlier != null && isIn(earlier) ? withoutState(earlier) : null;
+        }
+        if (earlier == null || !isIn(earlier)) {
+            return withoutState(later);
+        }
+        ByteBuffer first = receiptsOf(earlier);
+        ByteBuffer second = receiptsOf(later);
+        int firstSenders = first.getInt();
+        int secondSenders = second.getInt();
+        long until = Math.max(
+                ByteBuffer.wrap(earlier).getLong(UNTIL_AT),
+                ByteBuffer.wrap(later).getLong(UNTIL_AT));
+        ByteBuffer both = around(new byte[0], Integer.BYTES + first.remaining() + second.remaining(), until)
+                .putInt(firstSenders + secondSenders)
+                .put(take(first, firstSenders * SENDER))
+                .put(take(second, secondSenders * SENDER));
+        return both.put(first).put(second).array();
+    }
+
+    private static byte[] take(ByteBuffer from, int length) {
+        byte[] part = new byte[length];
+        from.get(part);
+        return part;
     }
 
     static byte[] withoutState(byte[] saved) {

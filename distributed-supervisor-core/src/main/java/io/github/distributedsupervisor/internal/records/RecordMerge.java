@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *       its side as the smaller one.
  *   <li>A child that was removed on one side stays removed. There is one exception: a failed start on one side does not
  *       remove a child that has run on the other, because a caller may already use it.
+ *   <li>Its tombstone keeps the receipts of the last calls, whichever side has them.
  *   <li>If the sides have run different instances, the winner gets the highest incarnation, so that no earlier instance
  *       can look newer.
  * </ul>
@@ -65,13 +66,15 @@ public final class RecordMerge {
         boolean merges = merging.live() && merging.phase() != Phase.STOPPING;
         if (!existing.live()) {
             boolean onlyFailed = existing.onlyFailedToStart() && merges && merging.established();
-            return onlyFailed ? keep(merging, existing) : keep(existing, merging);
+            return onlyFailed ? keep(merging, existing) : keep(withReceipts(existing, existing, merging), merging);
         }
         if (merging.onlyFailedToStart() && existing.established()) {
             return keep(existing, merging);
         }
         if (!merges) {
-            return existing.host() == null ? keep(asRemoved(merging), existing) : ended(existing, merging);
+            return existing.host() == null
+                    ? keep(withReceipts(asRemoved(merging), merging, existing), existing)
+                    : ended(withReceipts(existing, merging, existing), merging);
         }
         boolean sameInstance = existing.incarnation() == merging.incarnation() && sameHost(existing, merging);
         boolean smallerIsNewer = quorum && existing.phase() != Phase.STOPPING && isNewer(merging, existing);
@@ -79,6 +82,21 @@ public final class RecordMerge {
         ChildRecord other = smallerIsNewer ? existing : merging;
         // with a higher incarnation, an outdated record would win a later merge against the newest one of this instance
         return sameInstance && !establishes(other, winner) ? winner : keep(winner, other);
+    }
+
+    /**
+     * Gives the result for an ended child its receipts. Those of an outdated record were never answered, unless it is
+     * this record that ends the child.
+     */
+    private static ChildRecord withReceipts(ChildRecord result, ChildRecord ended, ChildRecord other) {
+        byte[] receipts;
+        if (!isNewer(other, ended)) {
+            receipts = result.live() ? ReceiptFrame.union(null, ended.state()) : null; // a tombstone has them
+        } else {
+            boolean endedToo = !other.live() || other.phase() == Phase.STOPPING;
+            receipts = ReceiptFrame.union(endedToo ? null : ended.state(), other.state());
+        }
+        return receipts == null ? result : result.checkpointed(receipts);
     }
 
     private static boolean isNewer(ChildRecord one, ChildRecord other) {

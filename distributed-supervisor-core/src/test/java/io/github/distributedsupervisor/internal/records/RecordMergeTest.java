@@ -3,9 +3,11 @@ package io.github.distributedsupervisor.internal.records;
 import static io.github.distributedsupervisor.internal.records.TestRecords.SPEC;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.internal.state.Receipts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RecordMergeTest {
@@ -52,6 +54,51 @@ class RecordMergeTest {
         assertThat(there.phase()).as("until its host has stopped it").isEqualTo(Phase.STOPPING);
         assertThat(there.host()).isEqualTo("d");
         assertThat(there.incarnation()).isGreaterThan(takenOver.incarnation());
+    }
+
+    @Test
+    void terminationKeepsItsReceiptsAgainstAnOutdatedHost() {
+        ChildRecord outdated = withReceipts(before, 1, 2);
+        ChildRecord stopping = withReceipts(before.claimedBy("d", 7_000), 1, 3).stopping(7_001);
+
+        for (ChildRecord ended : List.of(stopping, stopping.removed(null, 7_002))) {
+            assertThat(receiptsOf(RecordMerge.merge(outdated, ended, true))).containsExactly(1, 3);
+            assertThat(receiptsOf(RecordMerge.merge(ended, outdated, true))).containsExactly(1, 3);
+            assertThat(receiptsOf(RecordMerge.merge(outdated.removed(null, 2_000), ended, true)))
+                    .containsExactly(1, 3);
+        }
+    }
+
+    @Test
+    void terminationOfAnOutdatedHostKeepsTheReceiptsOfBothSides() {
+        ChildRecord ended = withReceipts(before, 1, 2).removed(null, 2_000);
+        ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 3);
+
+        for (ChildRecord live : List.of(takenOver, takenOver.passive(null, 0, 7_001))) {
+            assertThat(receiptsOf(RecordMerge.merge(live, ended, true))).containsExactly(1, 2, 3);
+            assertThat(receiptsOf(RecordMerge.merge(ended, live, true))).containsExactly(1, 2, 3);
+        }
+    }
+
+    /** Each call has a sender of its own. */
+    private static ChildRecord withReceipts(ChildRecord record, int... calls) {
+        Receipts receipts = new Receipts();
+        for (int call : calls) {
+            receipts.heardFrom(idOf(call).source(), 1, Long.MAX_VALUE);
+            receipts.put(Receipts.Receipt.open(idOf(call), 0, new byte[0], 0));
+        }
+        return record.checkpointed(receipts.addTo(new byte[] {42}));
+    }
+
+    private static List<Integer> receiptsOf(ChildRecord record) {
+        Receipts receipts = Receipts.of(record.state(), 0);
+        return Stream.of(1, 2, 3)
+                .filter(call -> receipts.find(idOf(call)) != null)
+                .toList();
+    }
+
+    private static Receipts.Id idOf(int call) {
+        return new Receipts.Id(new UUID(0, call), 1);
     }
 
     @Test
