@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final ChildHost host;
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
+    private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
     private final BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake;
 
     public RegistryWhereabouts(
@@ -34,12 +36,14 @@ public final class RegistryWhereabouts implements Whereabouts {
             ChildHost host,
             ChildTypes types,
             BooleanSupplier cutOff,
+            Supplier<CompletableFuture<@Nullable Void>> leaseRound,
             BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake) {
         this.directory = directory;
         this.records = records;
         this.host = host;
         this.types = types;
         this.cutOff = cutOff;
+        this.leaseRound = leaseRound;
         this.wake = wake;
     }
 
@@ -173,12 +177,12 @@ public final class RegistryWhereabouts implements Whereabouts {
                         Runnable::run);
     }
 
-    /** A receipt answers a call only when it is stored, and a tombstone in the map may be ahead of its row. */
+    /** A receipt answers a call only when it is confirmed, as for a child that runs. */
     private CompletableFuture<Found> ended(@Nullable ChildRecord tombstone) {
         if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
             return CompletableFuture.completedFuture(Found.NOTHING);
         }
-        return records.whenFinal(tombstone)
+        return records.whenFinal(tombstone, leaseRound)
                 .thenApplyAsync(
                         stored -> stored ? Found.ended(tombstone.state()) : Found.delayed("its end is not stored yet"),
                         Runnable::run);

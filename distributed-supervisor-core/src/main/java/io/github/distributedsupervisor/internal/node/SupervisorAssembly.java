@@ -283,6 +283,7 @@ public final class SupervisorAssembly {
                 types,
                 // a node that has left needs no lease to ask the coordinators
                 () -> guard.isCutOff() && !runtime.get().hasLeft(),
+                () -> runtime.get().hasLeft() ? CompletableFuture.completedFuture(null) : host.confirmation(),
                 (child, creates) -> supervisor.get().wake(child, creates));
         channels.set(new Channels(
                 directory::self,

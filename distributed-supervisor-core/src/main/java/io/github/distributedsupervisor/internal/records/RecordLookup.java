@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +49,13 @@ public interface RecordLookup {
         return false;
     }
 
-    /** Completes with whether the receipts in a tombstone may answer calls: the map may be ahead of the store. */
-    CompletableFuture<Boolean> whenFinal(ChildRecord tombstone);
+    /**
+     * Completes with whether the receipts in a tombstone may answer calls. The map may be ahead of the store, or be that
+     * of a node which is cut off.
+     *
+     * @param leaseRound completes when this node is known not to be cut off
+     */
+    CompletableFuture<Boolean> whenFinal(ChildRecord tombstone, Supplier<CompletableFuture<@Nullable Void>> leaseRound);
 
     List<ChildRecord> inPartitions(Set<Object> partitionKeys);
 

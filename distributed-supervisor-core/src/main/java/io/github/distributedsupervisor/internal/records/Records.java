@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One way to let the map and the store work together. Each part of a node uses it through the interface for its role. */
@@ -15,8 +16,14 @@ public interface Records extends RecordSaves, RecordClaims, RecordLookup, Record
     }
 
     @Override
-    default CompletableFuture<Boolean> whenFinal(ChildRecord tombstone) {
-        return isStored() ? whenStored(tombstone) : CompletableFuture.completedFuture(true);
+    default CompletableFuture<Boolean> whenFinal(
+            ChildRecord tombstone, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        CompletableFuture<Boolean> saved = isStored() ? whenStored(tombstone) : CompletableFuture.completedFuture(true);
+        return saved.thenComposeAsync(
+                done -> done
+                        ? whenConfirmed(isStored(), leaseRound).thenApplyAsync(confirmed -> true, Runnable::run)
+                        : saved,
+                Runnable::run);
     }
 
     @Override
