@@ -281,10 +281,10 @@ public final class Coordinator {
 
     private void begin(ChildRecord record, Consumer<NodeReply> replyTo) {
         String node = Objects.requireNonNull(record.host());
+        taken.started(record.name(), time.millis());
         if (node.equals(directory.self())) {
             host.begin(record, StartReason.FIRST, replyTo);
         } else {
-            taken.started(record.name(), time.millis());
             context.peers().ask(node, new ChildRequest.Run(record.name(), record.incarnation()), reply -> {
                 if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
                     records.giveBack(record);

@@ -126,7 +126,8 @@ final class Pass {
 
     private void seeMissing(Map<String, ChildRecord> records) {
         boolean known = parts.taken().anyMissing();
-        Set<String> missing = parts.taken().see(names, records, layout.mine()::contains, beganMillis);
+        Set<String> missing =
+                parts.taken().see(names, records, layout.mine()::contains, beganMillis, directory.epochMillis());
         parts.restored().compareAgain(missing);
         checks.names(missing, sweepMillis);
         // an audit tells their hosts to write them again

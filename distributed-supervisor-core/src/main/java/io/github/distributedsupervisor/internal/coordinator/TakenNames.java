@@ -12,7 +12,8 @@ import java.util.function.ToIntFunction;
 /**
  * Knows which of the names that this node coordinates are taken, even when their records are missing. When someone
  * removes a record from the Hazelcast map, its name is not free: the host of a running child writes the record again,
- * and the record of a sleeping or quarantined child is restored from the store. Any thread.
+ * and the record of a sleeping or quarantined child is restored from the store. So is a tombstone with receipts, which
+ * the next child of that name must get. Any thread.
  */
 public class TakenNames {
 
@@ -57,9 +58,11 @@ public class TakenNames {
      * @param names the names that it has checked
      * @param coordinated tells whether this node coordinates a partition
      * @param readMillis when the read began; one object for all names, which saves memory
+     * @param now in epoch millis
      * @return those of the names whose records are missing, but may still be written again
      */
-    Set<String> see(Set<String> names, Map<String, ChildRecord> records, IntPredicate coordinated, Long readMillis) {
+    Set<String> see(
+            Set<String> names, Map<String, ChildRecord> records, IntPredicate coordinated, Long readMillis, long now) {
         Set<String> stillMissing = new HashSet<>();
         missing.values().removeIf(since -> readMillis - since > keptMillis);
         for (String name : names) {
@@ -67,7 +70,7 @@ public class TakenNames {
             Map<String, Long> known = presentIn(partition);
             ChildRecord record = records.get(name);
             Long at = known.get(name);
-            if (record != null && record.live() && coordinated.test(partition)) {
+            if (record != null && mustNotBeLost(record, now) && coordinated.test(partition)) {
                 known.put(name, readMillis);
                 missing.remove(name);
             } else if (record != null || !coordinated.test(partition) || !keepsAll.getAsBoolean()) {
@@ -82,6 +85,10 @@ public class TakenNames {
             }
         }
         return stillMissing;
+    }
+
+    private boolean mustNotBeLost(ChildRecord record, long now) {
+        return record.live() || (record.hasReceipts(now) && keepsAll.getAsBoolean());
     }
 
     boolean anyMissing() {
