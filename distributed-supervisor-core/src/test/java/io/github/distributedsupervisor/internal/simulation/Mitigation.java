@@ -45,6 +45,14 @@ public enum Mitigation {
     AWAITS_THREAD(39, "a child that ignores its interruption starts elsewhere only when its thread has ended"),
     FOREIGN_MEMBERS(107, "a member without a supervisor is not counted"),
     TAKEN_NAMES(608, "the name of a running child stays taken when its record is missing"),
+    REMINDERS_WITH_STATE(null, "the reminders of a turn are saved in one write with its state"),
+    RECEIPTS_WITH_STATE(null, "the receipt of a call is saved in one write with its state"),
+    END_OF_RUN_WITH_STATE(null, "the end of a run is saved in one write with its state"),
+    CRASH_TAKES_BACK(null, "a durable child saves nothing of a turn that has crashed"),
+    COMMIT_BEFORE_ANSWER(null, "an answer leaves only when its turn is confirmed"),
+    END_BEFORE_ANSWER(null, "the last answer leaves only when the termination is confirmed"),
+    RECEIPTS_IN_TOMBSTONE(null, "a termination saves the receipts of the last turn"),
+    RECEIPTS_RESTORED(null, "an instance begins with the receipts in its record"),
     BEAT_IN_TERM(Mode.DATABASE, 200, "a beat counts only in the term and with the list that the node knows"),
     ONE_CHANGE(Mode.DATABASE, 7402, "of two changes of the same list, only one is written"),
     ALL_AGREE(Mode.DATABASE, 618, "without the database, a lease needs all listed nodes, not a majority"),
@@ -84,7 +92,7 @@ public enum Mitigation {
     final Mode mode;
     /**
      * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
-     * these rules have a script in {@link ScriptedFaultsTest} or {@link RowRulesTest}.
+     * these rules have a script in {@link ScriptedFaultsTest}, {@link RowRulesTest} or {@link TurnRulesTest}.
      */
     final @Nullable Integer seed;
 

@@ -27,6 +27,8 @@ final class Referee {
 
     private static final long LONGEST_DELAY = 3_000;
 
+    final TurnReferee turns;
+
     private final Simulation simulation;
     private final Map<String, List<SimulatedProcess>> alive = new HashMap<>();
     private final Map<String, Long> written = new HashMap<>();
@@ -63,6 +65,7 @@ final class Referee {
 
     Referee(Simulation simulation) {
         this.simulation = simulation;
+        this.turns = new TurnReferee(simulation);
     }
 
     /** Shows the instances that begin from now on. */
@@ -101,7 +104,7 @@ final class Referee {
                         + stored);
         long confirmed = checkpoints.getOrDefault(process.madeBy(), 0L);
         check(
-                process.handled() >= confirmed || copiesLost.contains(Simulation.partitionOf(process.name())),
+                process.handled() >= confirmed || hasLostAllCopies(process.name()),
                 () -> "a confirmed checkpoint was lost: " + process + " begins with " + process.handled() + " after "
                         + confirmed);
         check(
@@ -122,8 +125,12 @@ final class Referee {
     }
 
     /** Whether both sides of a split may have run the children. Then only the checks at the end apply. */
-    private boolean hasTwoSides() {
+    boolean hasTwoSides() {
         return split && simulation.mode == Mode.NO_QUORUM;
+    }
+
+    boolean hasLostAllCopies(String name) {
+        return copiesLost.contains(Simulation.partitionOf(name));
     }
 
     /** A standby gets only what the store has. */
@@ -168,6 +175,7 @@ final class Referee {
     /** Each planned run must happen once. It may be repeated after a crash, and left out only when it is very late. */
     void runs(SimulatedProcess process, long scheduledFor, long firedAt) {
         simulation.trace(process, "runs", scheduledFor);
+        simulation.unrest.access(Unrest.Access.RUN, process.name());
         checkAlone(process, alive.get(process.name()));
         Run last = runs.get(process.madeBy());
         boolean whole = simulation.network.isWhole() && simulation.grid.quiet();
@@ -297,7 +305,7 @@ final class Referee {
         for (String name : simulation.names) {
             SimulatedNode owner = cluster.owner(Simulation.partitionOf(name));
             ChildRecord entry = owner.store().read(name);
-            ChildRecord record = simulation.mode == Mode.ROWS ? simulation.database.recordOf(name) : entry;
+            ChildRecord record = recordOf(name, cluster);
             List<SimulatedProcess> running = alive.getOrDefault(name, List.of());
             boolean live = record != null && record.live();
             String problem = live
@@ -315,6 +323,33 @@ final class Referee {
                 .mapToLong(node -> node.host().catalog().counts().total())
                 .sum();
         return counted == children ? null : "the nodes count wrongly: " + counted + " of " + children + " children";
+    }
+
+    @Nullable
+    ChildRecord recordOf(String name, SimulatedCluster cluster) {
+        return simulation.mode == Mode.ROWS
+                ? simulation.database.recordOf(name)
+                : cluster.owner(Simulation.partitionOf(name)).store().read(name);
+    }
+
+    /** Describes what is still to happen to the account; null when it is gone, and the nodes have had time to count that. */
+    @Nullable
+    String workOfAccount(SimulatedCluster cluster) {
+        if (simulation.callers.unanswered() > 0) {
+            return "a call has no answer";
+        }
+        ChildRecord record = recordOf(Account.NAME, cluster);
+        if (record == null || record.phase() == Phase.QUARANTINED) {
+            return null;
+        }
+        SimulatedNode owner = cluster.owner(Simulation.partitionOf(Account.NAME));
+        long age = owner.time().epochMillis() - record.changedAt();
+        boolean plannedByOtherClock = record.phase() == Phase.PASSIVE
+                && hasSlowerClock(owner)
+                && record.dueAt() - owner.time().epochMillis() > SimulatedClients.RARELY;
+        return plannedByOtherClock || (!record.live() && Math.abs(age) > 2 * Simulation.SWEEP)
+                ? null
+                : record.toString();
     }
 
     private @Nullable String problemOfRow(@Nullable ChildRecord row, @Nullable ChildRecord entry, SimulatedNode owner) {

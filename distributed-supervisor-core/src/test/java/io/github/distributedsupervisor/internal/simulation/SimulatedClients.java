@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Simulates users and operators. Four children are started again and again, and must keep running. Two are started once
  * and terminated once. For most seeds, these six have a schedule, and operators restart, move and unpin some of them.
- * Two more come and go: one sleeps when nobody wakes it, the other is a job that ends by itself. The last one is
- * started and terminated in turn.
+ * Two more come and go: one sleeps when nobody wakes it, the other is a job that ends by itself. Another one is
+ * started and terminated in turn. The last one is the {@link Account}, which has {@link AccountCallers}.
  */
 final class SimulatedClients {
 
     static final String TYPE = "type";
     static final RestartIntensity OFTEN = new RestartIntensity(RestartIntensity.MOST, Duration.ofSeconds(1));
-    static final int CHILDREN = 9;
+    static final int CHILDREN = 10;
     /** Goes into quarantine at its second crash. */
     static final String FRAGILE = "child-3";
     /** Kills its nodes, if the scenario has such a child. */
@@ -107,6 +107,8 @@ final class SimulatedClients {
             simulation.after(simulation.between(3_000, until), () -> wake(name));
         }
         startAndTerminate(IN_TURN, simulation.fewChanges ? 0 : until);
+        simulation.callers.begin(simulation.fewChanges ? PATIENCE : until);
+        simulation.after(simulation.between(3_000, until), () -> operate(Account.NAME));
         simulation.after(
                 simulation.between(0, until),
                 () -> request(
@@ -197,7 +199,7 @@ final class SimulatedClients {
         UUID id = new UUID(simulation.random.nextLong(), simulation.random.nextLong());
         boolean orGet = name.equals(IN_TURN);
         boolean stays = !name.equals(SLEEPER) && restart == Restart.PERMANENT;
-        boolean naps = simulation.mode == Mode.ROWS && (name.equals(ENTITY) || name.equals(NAPPER));
+        boolean naps = simulation.mode == Mode.ROWS && naps(name);
         PlannedRun beat =
                 naps ? new PlannedRun("beat", Duration.ofMillis(RARELY).toString(), Missed.ONCE, 0, null) : BEAT;
         StoredSpec spec = new StoredSpec(
@@ -217,6 +219,11 @@ final class SimulatedClients {
                 then.run();
             }
         });
+    }
+
+    /** Whether a child sleeps between its runs, where the rows own the children. */
+    static boolean naps(String name) {
+        return name.equals(ENTITY) || name.equals(NAPPER);
     }
 
     /** Whether a child gets messages. The many children of a stampede get none. */
@@ -239,7 +246,7 @@ final class SimulatedClients {
     }
 
     private void operate(String name) {
-        SimulatedNode asker = anyNode();
+        SimulatedNode asker = simulation.anyNode();
         if (asker == null) {
             return;
         }
@@ -247,7 +254,7 @@ final class SimulatedClients {
                 .read(name)
                 .whenCompleteAsync(
                         (record, failure) -> {
-                            SimulatedNode target = anyNode();
+                            SimulatedNode target = simulation.anyNode();
                             if (record != null && target != null) {
                                 NodeRequest request = switch (simulation.random.nextInt(4)) {
                                     case 0 -> new ChildRequest.Unpin(name);
@@ -270,7 +277,7 @@ final class SimulatedClients {
      * so the lease of the node is confirmed after that.
      */
     private void terminate(String name, long deadline, Consumer<Status> then) {
-        SimulatedNode asker = anyNode();
+        SimulatedNode asker = simulation.anyNode();
         if (simulation.now() >= deadline) {
             return;
         }
@@ -317,7 +324,7 @@ final class SimulatedClients {
             return;
         }
         Runnable again = () -> later(() -> ask(request, name, deadline, answered));
-        SimulatedNode asker = anyNode();
+        SimulatedNode asker = simulation.anyNode();
         String coordinator = asker == null ? null : asker.directory().coordinatorOf(name);
         if (coordinator == null) {
             again.run();
@@ -339,12 +346,6 @@ final class SimulatedClients {
 
     private void later(Runnable action) {
         simulation.after(simulation.between(10, 300), action);
-    }
-
-    private @Nullable SimulatedNode anyNode() {
-        List<SimulatedNode> awake = new ArrayList<>(simulation.nodes());
-        awake.removeIf(node -> !node.awake());
-        return awake.isEmpty() ? null : awake.get(simulation.random.nextInt(awake.size()));
     }
 
     /** Terminates the child that this node knows, whatever the other side of a split does. */

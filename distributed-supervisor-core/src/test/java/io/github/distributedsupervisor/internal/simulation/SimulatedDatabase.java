@@ -167,6 +167,7 @@ final class SimulatedDatabase {
         }
 
         private boolean write(boolean matches, Group next) {
+            simulation.unrest.access(Unrest.Access.LIST_WRITE, node.id());
             if (matches) {
                 Group old = row;
                 row = next;
@@ -211,6 +212,7 @@ final class SimulatedDatabase {
         }
 
         private WriteResult saveOne(StoredChild child) {
+            simulation.unrest.access(Unrest.Access.STORE_WRITE, child.name());
             connect();
             if (!isListed()) {
                 return WriteResult.REFUSED;

@@ -45,6 +45,7 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
     }
 
     private CompletableFuture<Object> read(String name) {
+        simulation.unrest.access(Unrest.Access.MAP_READ, name);
         CompletableFuture<Object> answer = new CompletableFuture<>();
         atOwner(name, owner -> owner.store().value(name), answer, false, simulation.now() + LONGEST);
         return answer;
@@ -52,6 +53,7 @@ final class SimulatedMap implements SimulatedHazelcast.Answers {
 
     private CompletableFuture<Object> process(String name, EntryProcessor<String, Object, Object> processor) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
+        simulation.unrest.access(Unrest.Access.MAP_WRITE, name);
         Function<SimulatedNode, Object> change = owner -> {
             if (processor instanceof HazelcastInstanceAware aware) {
                 aware.setHazelcastInstance(owner.hazelcast().instance());

@@ -2,9 +2,12 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.BitSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers messages between simulated nodes. Can delay, lose, repeat and reorder them, and cut connections. */
@@ -102,14 +105,40 @@ final class SimulatedNetwork {
 
     /** Sends a request that may take long. Fails when no answer can come any more. */
     void ask(SimulatedNode from, String to, NodeRequest request, Consumer<NodeReply> answered, Runnable failed) {
+        exchange(
+                from,
+                to,
+                receiver -> request.kind() == NodeRequest.Kind.LEASE && losesLeaseRequests.test(from, receiver),
+                (receiver, replyTo) -> receiver.transport().asked(request, replyTo),
+                answered,
+                failed);
+    }
+
+    /** The same for a message to a child, which its receiver handles. */
+    void call(
+            SimulatedNode from,
+            String to,
+            BiConsumer<SimulatedNode, Consumer<Reply>> handler,
+            Consumer<Reply> answered,
+            Runnable failed) {
+        exchange(from, to, receiver -> false, handler, answered, failed);
+    }
+
+    private <R> void exchange(
+            SimulatedNode from,
+            String to,
+            Predicate<SimulatedNode> isLost,
+            BiConsumer<SimulatedNode, Consumer<R>> handler,
+            Consumer<R> answered,
+            Runnable failed) {
         Pending pending = new Pending();
         String own = from.id();
         send(from, to, pending, receiver -> {
-            if (request.kind() == NodeRequest.Kind.LEASE && losesLeaseRequests.test(from, receiver)) {
+            if (isLost.test(receiver)) {
                 return;
             }
             pending.arrived = true;
-            receiver.transport().asked(request, reply -> {
+            handler.accept(receiver, reply -> {
                 pending.sent = true;
                 send(receiver, own, pending, asker -> pending.end(() -> answered.accept(reply)));
             });

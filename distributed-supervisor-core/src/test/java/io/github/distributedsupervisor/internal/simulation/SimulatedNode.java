@@ -197,7 +197,7 @@ final class SimulatedNode {
                 new HostParts(
                         records,
                         transport::control,
-                        (record, mailbox) -> new SimulatedProcess(record, this, simulation),
+                        (record, mailbox) -> SimulatedProcess.of(record, mailbox, this, simulation),
                         links,
                         NOBODY_LISTENS,
                         threads,
@@ -319,7 +319,7 @@ final class SimulatedNode {
 
     @Nullable
     ChildStore childStore() {
-        return database != null ? database : simulation.store;
+        return database != null || simulation.store == null ? database : simulation.unrest.watch(simulation.store);
     }
 
     /** Whether its process has ended. */

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.Confirmation;
+import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
@@ -14,10 +15,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of a child, which gets messages all the time and handles them while its node may run children. */
-final class SimulatedProcess implements RunningChild {
+class SimulatedProcess implements RunningChild {
 
     private static final RuntimeException CRASH = new Simulation.Violation("as told");
 
@@ -41,6 +43,7 @@ final class SimulatedProcess implements RunningChild {
     private boolean endsSoon;
     private @Nullable StopReason ownEnd;
     private ProcessOwner owner;
+    private byte @Nullable [] firstState;
     private CompletableFuture<Stopped> canBeGivenUp;
     private @Nullable CompletableFuture<Checkpoint> checkpoint;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
@@ -52,6 +55,12 @@ final class SimulatedProcess implements RunningChild {
         this.incarnation = record.incarnation();
         this.node = node;
         this.simulation = simulation;
+    }
+
+    static SimulatedProcess of(ChildRecord record, Mailbox mailbox, SimulatedNode node, Simulation simulation) {
+        return record.name().equals(Account.NAME)
+                ? new AccountProcess(record, mailbox, node, simulation)
+                : new SimulatedProcess(record, node, simulation);
     }
 
     @Override
@@ -120,8 +129,13 @@ final class SimulatedProcess implements RunningChild {
     @Override
     public void start(byte @Nullable [] state, Shutdown newShutdown, ProcessOwner newOwner) {
         owner = newOwner;
-        handled = state == null ? 0 : ByteBuffer.wrap(state).getLong();
+        firstState = state;
         node.after(simulation.between(0, 3), this::begin);
+    }
+
+    /** Restores the state. */
+    void begins(byte @Nullable [] state, ProcessOwner host) {
+        handled = Math.max(handled, state == null ? 0 : ByteBuffer.wrap(state).getLong());
     }
 
     private void begin() {
@@ -133,6 +147,7 @@ final class SimulatedProcess implements RunningChild {
             return;
         }
         begun = true;
+        begins(firstState, owner);
         simulation.referee.begins(this);
         long duration = !simulation.calm() && simulation.chance(10)
                 ? simulation.between(100, 1_500)
@@ -163,13 +178,17 @@ final class SimulatedProcess implements RunningChild {
     public void open() {
         if (!over && !open) {
             open = true;
-            if (SimulatedClients.isBusy(name) && !actsOnlyInRuns()) {
+            if (getsMessages()) {
                 node.after(simulation.between(1, 100), this::handle);
             }
         }
     }
 
-    private void handle() {
+    boolean getsMessages() {
+        return SimulatedClients.isBusy(name) && !actsOnlyInRuns();
+    }
+
+    final void handle() {
         if (!open || stopping) {
             return;
         }
@@ -178,9 +197,12 @@ final class SimulatedProcess implements RunningChild {
             return;
         }
         waiting = !node.mayRun();
-        if (waiting) {
-            return;
+        if (!waiting) {
+            handleMessage();
         }
+    }
+
+    void handleMessage() {
         simulation.referee.handles(this);
         handled++;
         long duration =
@@ -190,7 +212,9 @@ final class SimulatedProcess implements RunningChild {
         if (crashes || simulation.finishes(name)) {
             endsSoon = true;
             busyUntil++; // no stop begins before the end
-            node.after(duration, () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL));
+            node.after(
+                    duration,
+                    () -> endByItself(crashes ? StopReason.CRASHED : StopReason.NORMAL, crashes ? CRASH : null));
             return;
         }
         if (!simulation.calm() && (isDurable() || (!simulation.fewChanges && simulation.chance(8)))) {
@@ -209,6 +233,10 @@ final class SimulatedProcess implements RunningChild {
 
     private static byte[] bytesOf(long state) {
         return ByteBuffer.allocate(Long.BYTES).putLong(state).array();
+    }
+
+    final void busyFor(long millis) {
+        busyUntil = simulation.now() + millis;
     }
 
     private boolean isBusy() {
@@ -235,17 +263,27 @@ final class SimulatedProcess implements RunningChild {
         return waiting;
     }
 
-    private void endByItself(StopReason reason) {
+    final void endByItself(StopReason reason, @Nullable Throwable failure) {
         if (!stopping) {
             simulation.trace(this, "ends by itself:", reason);
             ownEnd = reason;
             stops();
-            node.after(simulation.between(0, 50), () -> {
+            beforeOwnEnd(() -> node.after(simulation.between(0, 50), () -> {
                 end();
                 simulation.referee.endedByItself(this);
-                owner.ended(this, reason, reason == StopReason.CRASHED ? CRASH : null);
-            });
+                owner.ended(this, reason, failure);
+            }));
         }
+    }
+
+    /** Waits for what must be saved before it ends by itself. */
+    void beforeOwnEnd(Runnable then) {
+        then.run();
+    }
+
+    /** Waits for what must be saved before a stop, and captures the state. */
+    void beforeStop(StopReason reason, boolean capture, Consumer<byte @Nullable []> then) {
+        then.accept(capture ? bytesOf(handled) : null);
     }
 
     @Override
@@ -282,7 +320,7 @@ final class SimulatedProcess implements RunningChild {
                 && (reason == StopReason.HANDOFF || reason == StopReason.NODE_STOPPING)
                 && !simulation.calm()
                 && simulation.chance(5);
-        whenFree(() -> stopNow(capture, hangs, stopped));
+        whenFree(() -> stopNow(reason, capture, hangs, stopped));
         return stopped;
     }
 
@@ -291,12 +329,14 @@ final class SimulatedProcess implements RunningChild {
         return canBeGivenUp != null && giveUp(canBeGivenUp);
     }
 
+    /** A stop that waits for the child's own end has not begun. */
     private boolean giveUp(CompletableFuture<Stopped> stopped) {
-        return !stopping && stopped.complete(new Stopped(over ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null));
+        return (!stopping || ownEnd != null)
+                && stopped.complete(new Stopped(over ? Stopped.End.DONE : Stopped.End.GIVEN_UP, null));
     }
 
     /** @param hangs whether {@code onStop} ignores its interruption */
-    private void stopNow(boolean capture, boolean hangs, CompletableFuture<Stopped> stopped) {
+    private void stopNow(StopReason reason, boolean capture, boolean hangs, CompletableFuture<Stopped> stopped) {
         if (stopped.isDone()) {
             return; // given up
         }
@@ -304,19 +344,23 @@ final class SimulatedProcess implements RunningChild {
             over = true;
             stopped.complete(new Stopped(Stopped.End.DONE, null));
         } else if (isBusy()) { // a scheduled run has begun meanwhile
-            whenFree(() -> stopNow(capture, hangs, stopped));
+            whenFree(() -> stopNow(reason, capture, hangs, stopped));
         } else if (stopping) {
-            ended.thenRunAsync(() -> node.after(1, () -> stopNow(capture, hangs, stopped)), Runnable::run);
+            ended.thenRunAsync(() -> node.after(1, () -> stopNow(reason, capture, hangs, stopped)), Runnable::run);
         } else {
             stops();
             open = false;
             if (hangs) {
                 node.after(100, () -> stopped.complete(new Stopped(Stopped.End.ABANDONED, null)));
             }
-            node.after(hangs ? simulation.between(500, 3_000) : simulation.between(0, 300), () -> {
-                end();
-                stopped.complete(new Stopped(Stopped.End.DONE, capture ? bytesOf(handled) : null));
-            });
+            long onStop = hangs ? simulation.between(500, 3_000) : simulation.between(0, 300);
+            beforeStop(
+                    reason,
+                    capture,
+                    state -> node.after(onStop, () -> {
+                        end();
+                        stopped.complete(new Stopped(Stopped.End.DONE, state));
+                    }));
         }
     }
 
@@ -352,7 +396,7 @@ final class SimulatedProcess implements RunningChild {
         });
     }
 
-    private void runNow(DueRun run) {
+    void runNow(DueRun run) {
         long firedAt = node.time().epochMillis();
         long duration = simulation.between(0, actsOnlyInRuns() ? 400 : 20);
         busyUntil = simulation.now() + duration;
@@ -360,7 +404,7 @@ final class SimulatedProcess implements RunningChild {
         simulation.referee.runs(this, run.scheduledFor(), firedAt);
         if (simulation.crashes(name, 1)) {
             repeats = true;
-            node.after(duration, () -> endByItself(StopReason.CRASHED));
+            node.after(duration, () -> endByItself(StopReason.CRASHED, CRASH));
         } else {
             node.after(
                     duration,

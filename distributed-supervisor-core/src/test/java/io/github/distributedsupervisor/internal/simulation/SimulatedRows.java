@@ -24,12 +24,16 @@ final class SimulatedRows extends MemoryRows {
 
     @Override
     public List<Boolean> save(List<Row> rows) {
+        rows.forEach(row ->
+                simulation.unrest.access(Unrest.Access.STORE_WRITE, row.child().name()));
         List<Boolean> saved = change(() -> super.save(rows));
         return simulation.uses(Mitigation.ROW_CONFIRMS) ? saved : Collections.nCopies(rows.size(), true);
     }
 
     @Override
     public List<Boolean> take(List<Take> takes) {
+        takes.forEach(take -> simulation.unrest.access(
+                Unrest.Access.STORE_WRITE, take.row().child().name()));
         return change(() -> super.take(takes));
     }
 

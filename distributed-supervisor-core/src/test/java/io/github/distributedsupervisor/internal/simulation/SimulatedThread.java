@@ -57,6 +57,7 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
     private void run() {
         awake = false;
         while (!tasks.isEmpty() && node.works()) {
+            simulation.countStep();
             tasks.remove().run();
         }
     }

@@ -53,6 +53,7 @@ final class SimulatedTransport implements Transport {
     public CompletableFuture<NodeReply> control(String to, NodeRequest request) {
         requests++;
         watcher.accept(request);
+        simulation.unrest.request(node, to, request);
         if (request.kind() == NodeRequest.Kind.LEASE || request.kind() == NodeRequest.Kind.RELAY_LEASE) {
             simulation.faults.asksForLease(node);
         }

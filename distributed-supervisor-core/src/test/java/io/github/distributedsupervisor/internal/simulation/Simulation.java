@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ final class Simulation {
     private static final long SUSPECTS_WAIT = 25_000;
 
     private static final long PATIENCE = 60_000;
+    /** How often the wait for rest may begin again because a member was lost. */
+    private static final int MOST_ROUNDS = 20;
+    /** More steps in one millisecond are an endless loop. */
+    private static final int MOST_STEPS = 100_000;
+
     private static final int TRACED = Integer.getInteger("simulation.traced", 200);
     private static final Pattern ID = Pattern.compile("000000(\\w\\w)-0000-000(\\w)-0000-000000000000");
 
@@ -93,6 +99,8 @@ final class Simulation {
     final SimulatedGrid grid;
     final Referee referee;
     final SimulatedFaults faults = new SimulatedFaults(this);
+    final AccountCallers callers = new AccountCallers(this);
+    final Unrest unrest = new Unrest(this);
     final boolean eventsSuppressed;
     final boolean slow;
     /** Whether children have no schedules. Then no runs are written to the records. */
@@ -109,6 +117,7 @@ final class Simulation {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<String, Integer> crashes = new TreeMap<>();
     private long now = START;
+    private int steps;
     private long versions;
     boolean asIfLarge;
     /** Whether few changes wait for a confirmation of the lease. Only then do most leases go through the relay. */
@@ -128,9 +137,10 @@ final class Simulation {
         this.slow = seed < 0;
         this.asIfLarge = Math.abs(seed) % 1_000 >= AS_IF_LARGE;
         this.scenario = Scenario.of(seed);
-        this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN)
+        this.names = IntStream.range(0, scenario == Scenario.STAMPEDE ? CROWD : SimulatedClients.CHILDREN - 1)
                 .mapToObj(i -> "child-" + i)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        names.add(SimulatedClients.CHILDREN - 1, Account.NAME);
         this.store = mode.hasDatabase()
                         || scenario == Scenario.STORE
                         || (scenario == Scenario.CLEARED_MAP && random.nextBoolean())
@@ -199,6 +209,7 @@ final class Simulation {
         if (store != null) {
             longer = Math.max(longer, Scenario.STORE.slowestRepairMillis);
         }
+        awaitAccount(longer);
         if (referee.problem(grid.only()) != null) {
             settle(longer);
         }
@@ -210,12 +221,36 @@ final class Simulation {
         }
         String problem = referee.problem(grid.only());
         referee.check(problem == null, () -> problem);
+        referee.turns.endsWith(referee.recordOf(Account.NAME, grid.only()));
+        awaitRest();
+    }
+
+    private void awaitRest() {
+        long patience = now + PATIENCE;
+        while (unrest.problem() != null && now < patience) {
+            runFor(330); // out of step with the schedules, whose runs may lie across the edge of the window
+        }
+        String problem = unrest.problem();
+        referee.check(problem == null, () -> "the requests and writes never came to rest: " + problem);
+    }
+
+    /** Runs until its calls are answered, its reminder has run, and it has expired. */
+    private void awaitAccount(long slowestRepair) {
+        long patience = now + PATIENCE + slowestRepair;
+        while (referee.workOfAccount(grid.only()) != null && now < patience) {
+            runFor(500);
+            awaitQuiet();
+        }
+        String work = referee.workOfAccount(grid.only());
+        referee.check(work == null, () -> "the account never came to rest: " + work);
     }
 
     /** Runs until no member was lost for some time. */
     private void settle(long millis) {
         int losses;
+        int rounds = 0;
         do {
+            referee.check(++rounds <= MOST_ROUNDS, () -> "the members never came to rest: they lose each other");
             awaitQuiet();
             losses = referee.losses();
             runUntil(now + millis);
@@ -243,6 +278,7 @@ final class Simulation {
                 return;
             }
             now++;
+            steps = 0;
         }
     }
 
@@ -251,11 +287,16 @@ final class Simulation {
         while (first[at] != null) {
             Event event = first[at];
             first[at] = event.next;
+            countStep();
             event.action.run();
             if (broken != null) {
                 throw broken;
             }
         }
+    }
+
+    void countStep() {
+        referee.check(++steps <= MOST_STEPS, () -> "the nodes never came to rest: time stands still");
     }
 
     // ---- processes
@@ -282,6 +323,14 @@ final class Simulation {
         List<SimulatedNode> own = new ArrayList<>(nodes);
         own.removeIf(SimulatedNode::foreign);
         return own;
+    }
+
+    /** Returns a random node that is awake, or null. */
+    @Nullable
+    SimulatedNode anyNode() {
+        List<SimulatedNode> awake = nodes();
+        awake.removeIf(node -> !node.awake());
+        return awake.isEmpty() ? null : awake.get(random.nextInt(awake.size()));
     }
 
     /** Returns the running node with this member id, or null. */

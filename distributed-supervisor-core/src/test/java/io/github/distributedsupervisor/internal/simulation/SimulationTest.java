@@ -37,6 +37,11 @@ class SimulationTest {
 
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor.internal");
 
+    private static final class Totals {
+        final LongAdder starts = new LongAdder();
+        final LongAdder answers = new LongAdder();
+    }
+
     /** The simulated faults would log too many warnings. */
     @BeforeAll
     static void keepQuiet() {
@@ -56,14 +61,15 @@ class SimulationTest {
             assertThat(failureOf(mode, ONE_SEED, Set.of())).isNull();
             return;
         }
-        LongAdder starts = new LongAdder();
-        List<Long> broken = search(-SLOW_SEEDS, SEEDS - SLOW_SEEDS, 10, seed -> isBroken(mode, seed, Set.of(), starts));
+        Totals totals = new Totals();
+        List<Long> broken = search(-SLOW_SEEDS, SEEDS - SLOW_SEEDS, 10, seed -> isBroken(mode, seed, Set.of(), totals));
         assertThat(broken.isEmpty() ? null : failureOf(mode, broken.get(0), Set.of()))
                 .as("seeds that break: %s", broken)
                 .isNull();
         System.out.println("SIMULATION mode=" + mode + " seeds=" + SEEDS + " slow=" + SLOW_SEEDS + " instances="
-                + starts.sum() + " broken=0");
-        assertThat(starts.sum()).as("the simulation does something").isGreaterThan(10L * SEEDS);
+                + totals.starts.sum() + " answers=" + totals.answers.sum() + " broken=0");
+        assertThat(totals.starts.sum()).as("the simulation does something").isGreaterThan(10L * SEEDS);
+        assertThat(totals.answers.sum()).as("the account answers calls").isGreaterThan(5L * SEEDS);
     }
 
     @ParameterizedTest
@@ -73,7 +79,7 @@ class SimulationTest {
                         Simulation.AS_IF_LARGE,
                         Simulation.AS_IF_LARGE + 20,
                         1,
-                        seed -> isBroken(mode, seed, Set.of(), new LongAdder())))
+                        seed -> isBroken(mode, seed, Set.of(), new Totals())))
                 .isEmpty();
     }
 
@@ -147,15 +153,16 @@ class SimulationTest {
 
     /** Whether the seed fails without this rule, but not when only the other rule against this failure is off. */
     private static boolean isBrokenWithout(Mitigation mitigation, long seed) {
-        return isBroken(mitigation.mode, seed, mitigation.withTwins(), new LongAdder())
-                && !isBroken(mitigation.mode, seed, mitigation.twins(), new LongAdder());
+        return isBroken(mitigation.mode, seed, mitigation.withTwins(), new Totals())
+                && !isBroken(mitigation.mode, seed, mitigation.twins(), new Totals());
     }
 
-    private static boolean isBroken(Mode mode, long seed, Set<Mitigation> off, LongAdder starts) {
+    private static boolean isBroken(Mode mode, long seed, Set<Mitigation> off, Totals totals) {
         Simulation simulation = new Simulation(mode, seed, off, false);
         try {
             simulation.run();
-            starts.add(simulation.referee.starts());
+            totals.starts.add(simulation.referee.starts());
+            totals.answers.add(simulation.referee.turns.answers());
             return false;
         } catch (Simulation.Violation e) {
             return true;

@@ -1,0 +1,224 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.calls.OnceMethod;
+import io.github.distributedsupervisor.internal.child.OnceCall;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.messaging.Finder;
+import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the {@link Account} from random nodes, and repeats each call with its key until it is answered. Some calls are
+ * repeated much later too. The pauses let the account sleep and expire.
+ */
+final class AccountCallers {
+
+    private static final String ADD = "add(java.lang.String,long)";
+    private static final String CLOSE = "close(java.lang.String)";
+    private static final Map<String, OnceMethod> METHODS = OnceMethod.allOf(Account.class);
+    private static final long TIMEOUT = 2_000;
+
+    /** An account sleeps until a reminder that is so far away. */
+    private static final long DISTANT = 11_000;
+
+    private static final ChildTypes TYPES = new ChildTypes(
+            Map.of(),
+            Map.of(
+                    SimulatedClients.TYPE,
+                    ChildSpec.of(SimulatedClients.TYPE)
+                            .shutdown(Shutdown.infinity())
+                            .passivateAfter(Duration.ofMillis(300))
+                            .expireAfter(Duration.ofMillis(2_500))),
+            Account.CODEC,
+            SizeLimits.NONE,
+            SimulatedClients.OFTEN);
+
+    private final Simulation simulation;
+    private final List<Object[]> messages = new ArrayList<>();
+    private long sessions;
+    private int unanswered;
+
+    AccountCallers(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    /** Makes calls in bursts, so that turns follow each other before they are saved. */
+    void begin(long until) {
+        long pause = simulation.chance(25) ? simulation.between(3_000, 7_000) : simulation.between(50, 1_500);
+        simulation.after(pause, () -> {
+            if (simulation.elapsed() < until) {
+                for (long i = simulation.between(1, 3); i > 0 && unanswered < 3; i--) {
+                    callAtRandom(until - simulation.elapsed());
+                }
+                begin(until);
+            }
+        });
+    }
+
+    private void callAtRandom(long timeLeft) {
+        int luck = simulation.random.nextInt(100);
+        if (luck < 15 && !messages.isEmpty()) {
+            repeat(simulation.random.nextInt(messages.size()));
+        } else if (luck < 30) {
+            close();
+        } else if (luck < 55) {
+            add(luck < 45 ? AccountCalls.CANCEL : AccountCalls.KEEP);
+        } else if (luck < 65 && timeLeft > DISTANT) {
+            add(DISTANT);
+        } else {
+            add(luck < 75 ? 0 : simulation.between(1, 1_500));
+        }
+    }
+
+    void add(long remindAfter) {
+        messages.add(new Object[] {ADD, String.valueOf(messages.size()), remindAfter});
+        repeat(messages.size() - 1);
+    }
+
+    void close() {
+        messages.add(new Object[] {CLOSE, String.valueOf(messages.size())});
+        repeat(messages.size() - 1);
+    }
+
+    void repeat(int key) {
+        unanswered++;
+        new Call(key).attempt();
+    }
+
+    int unanswered() {
+        return unanswered;
+    }
+
+    private final class Call {
+        private final int key;
+        private final Object[] message;
+
+        /** False after a loss, until no receipt was found. */
+        private boolean creates = true;
+
+        /** Only the first result of the latest attempt counts. */
+        private long session;
+
+        Call(int key) {
+            this.key = key;
+            this.message = messages.get(key);
+        }
+
+        void attempt() {
+            long own = ++sessions;
+            session = own;
+            simulation.after(TIMEOUT, () -> again(own, false));
+            SimulatedNode asker = simulation.anyNode();
+            if (asker == null || !asker.isReady()) {
+                again(own, creates);
+                return;
+            }
+            var unused = Finder.find(whereabouts(asker), Account.NAME, creates)
+                    .whenCompleteAsync((found, failure) -> found(own, asker, found), Runnable::run);
+        }
+
+        private void found(long own, SimulatedNode asker, Finder.@Nullable Result found) {
+            if (own != session) {
+                return;
+            }
+            if (found == null) {
+                again(own, creates);
+            } else if (found.node() != null) {
+                send(own, asker, found.node());
+            } else if (found.refusal() != null && found.refusal().startsWith("is quarantined")) {
+                end(own);
+            } else if (found.remains() != null && answers(replyIn(found.remains(), asker))) {
+                end(own);
+            } else {
+                again(own, creates || !found.exists());
+            }
+        }
+
+        private @Nullable Reply replyIn(byte[] tombstone, SimulatedNode asker) {
+            return OnceCall.of(METHODS.get(message[0]), null, message, Map.of(), AccountProcess.RULES, Account.CODEC)
+                    .replyFrom(tombstone, asker.time().epochMillis());
+        }
+
+        private void send(long own, SimulatedNode asker, String host) {
+            Payload payload = Payload.ofCall(message, Account.CODEC);
+            Envelope envelope = new Envelope(
+                    Account.NAME, Envelope.Kind.INVOKE, payload, TIMEOUT, List.of(), "key " + key, own, 0, Map.of());
+            simulation.network.call(
+                    asker,
+                    host,
+                    (receiver, replyTo) -> receiver.host().deliver(envelope, reply -> {
+                        answers(reply);
+                        replyTo.accept(reply);
+                    }),
+                    reply -> {
+                        if (reply instanceof Reply.Answer) {
+                            end(own);
+                        } else {
+                            again(own, creates && reply instanceof Reply.Refused);
+                        }
+                    },
+                    () -> again(own, false));
+        }
+
+        /** Shows a reply to the referee, and returns whether it is the answer. */
+        private boolean answers(@Nullable Reply reply) {
+            if (reply instanceof Reply.Answer answer) {
+                simulation.referee.turns.answered(key, (Long) answer.payload().value(Account.CODEC));
+                return true;
+            }
+            simulation.referee.check(
+                    reply == null
+                            || reply instanceof Reply.Refused
+                            || reply instanceof Reply.Lost
+                            || (reply instanceof Reply.Failed failed && failed.crashed()),
+                    () -> "the call with key " + key + " has failed: " + reply);
+            return false;
+        }
+
+        private void end(long own) {
+            if (own == session) {
+                session = 0;
+                unanswered--;
+            }
+        }
+
+        private void again(long own, boolean mayCreate) {
+            if (own == session) {
+                session = 0;
+                creates = mayCreate;
+                simulation.after(simulation.between(10, 500), this::attempt);
+            }
+        }
+    }
+
+    private RegistryWhereabouts whereabouts(SimulatedNode node) {
+        return new RegistryWhereabouts(
+                node.directory(),
+                node.records(),
+                node.host(),
+                TYPES,
+                node.authority()::isCutOff,
+                node.host()::confirmation,
+                (name, creates) -> wake(node, new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)));
+    }
+
+    private static CompletableFuture<NodeReply> wake(SimulatedNode node, ChildRequest.Wake request) {
+        String coordinator = node.directory().coordinatorOf(request.name());
+        return coordinator == null
+                ? CompletableFuture.failedFuture(SimulatedTransport.NO_ANSWER)
+                : node.transport().control(coordinator, request);
+    }
+}

@@ -1,0 +1,150 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.child.Invoker;
+import io.github.distributedsupervisor.internal.child.Mailbox;
+import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.child.SteppedInstance;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.state.Receipts;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An instance of the {@link Account}. Its timing and its life cycle are simulated, but its turns are the real ones. */
+final class AccountProcess extends SimulatedProcess implements InstanceMaker {
+
+    /** These also allow request keys without a quorum, which a real node refuses because of splits. */
+    static final CallRules RULES = rules();
+
+    private final Simulation simulation;
+    private final SteppedInstance instance;
+    private Account account;
+
+    AccountProcess(ChildRecord record, Mailbox mailbox, SimulatedNode node, Simulation simulation) {
+        super(record, node, simulation);
+        this.simulation = simulation;
+        ProcessServices services = new ProcessServices(
+                task -> {},
+                node.threads().timer(),
+                Account.CODEC,
+                SizeLimits.NONE,
+                node.time(),
+                AccountProcess::notSimulated,
+                AccountProcess::notSimulated,
+                name -> notSimulated(),
+                error -> {},
+                node.process(),
+                null,
+                node::mayRun,
+                RULES,
+                Invoker.PLAIN);
+        this.instance = new SteppedInstance(this, mailbox, services, this, rest -> node.after(0, rest));
+    }
+
+    private static CallRules rules() {
+        CallRules plain = CallRules.plain(Account.class.getClassLoader(), Set.of(), Account.CODEC);
+        return new CallRules(
+                plain.answers(), plain.contexts(), plain.writer(), plain.reader(), plain.once(), Defaults.V0_4);
+    }
+
+    private static <T> T notSimulated() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Child make() {
+        return account;
+    }
+
+    @Override
+    public void dispose(Child child) {}
+
+    @Override
+    void begins(byte @Nullable [] state, ProcessOwner owner) {
+        account = new Account(simulation, this, simulation.referee.turns.begins(this, state, owner.reminders(this)));
+        instance.start(
+                simulation.uses(Mitigation.RECEIPTS_RESTORED) ? state : Receipts.stateIn(state),
+                simulation.usesAll() ? owner : new WeakOwner(owner, simulation),
+                () -> node().after(0, this::handle));
+    }
+
+    @Override
+    boolean getsMessages() {
+        return true;
+    }
+
+    @Override
+    void handleMessage() {
+        if (instance.hasMessage()) {
+            takeTurn(instance::handleMessage);
+        }
+    }
+
+    @Override
+    void runNow(DueRun run) {
+        takeTurn(() -> instance.run(run));
+    }
+
+    private void takeTurn(Runnable turn) {
+        simulation.referee.handles(this);
+        turn.run();
+        StopReason end = instance.ownEnd();
+        if (end == StopReason.CRASHED && !simulation.uses(Mitigation.CRASH_TAKES_BACK)) {
+            instance.commit();
+        }
+        if (end != null) {
+            endByItself(end, instance.failure());
+        } else {
+            boolean slow = !simulation.calm() && simulation.chance(2);
+            busyFor(slow ? simulation.between(100, 2_500) : simulation.between(0, 2));
+            node().after(0, this::handle);
+        }
+    }
+
+    @Override
+    void beforeOwnEnd(Runnable then) {
+        instance.end(then);
+    }
+
+    @Override
+    void beforeStop(StopReason reason, boolean capture, Consumer<byte @Nullable []> then) {
+        if (reason == StopReason.PASSIVATED) {
+            account.lastTurn().sleeps();
+        }
+        instance.stop(reason, capture, then);
+    }
+
+    @Override
+    public void mergeState(byte[] other, byte @Nullable [] common) {
+        if (account != null && !isToldToStop()) {
+            instance.mergeState(other, common);
+        }
+    }
+
+    @Override
+    public void giveUpCheckpoint() {
+        instance.giveUpSaves();
+    }
+
+    @Override
+    public boolean isDurable() {
+        return true;
+    }
+
+    @Override
+    public boolean isSaving() {
+        return instance.isSaving();
+    }
+
+    @Override
+    public boolean hasCrashed() {
+        return instance.failure() != null;
+    }
+}
