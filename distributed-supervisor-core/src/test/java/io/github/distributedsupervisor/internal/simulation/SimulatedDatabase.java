@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.store.FencedStore;
@@ -228,8 +229,10 @@ final class SimulatedDatabase {
             return children.all().contains(child) ? WriteResult.SAVED : WriteResult.SUPERSEDED;
         }
 
+        /** A child that is stopping for good never starts again either. */
         private boolean undoesRemoval(StoredChild child) {
             return !child.removed()
+                    && !child.phase().equals(Phase.STOPPING.name())
                     && child.incarnation() < new GroupRules().lowestIncarnation(row.term(), 0)
                     && children.all().stream()
                             .anyMatch(kept -> kept.name().equals(child.name())
