@@ -21,7 +21,8 @@ public enum Defaults {
     V0_3("v0.3"),
 
     /**
-     * Recommended. In addition to {@link #V0_3}, only the user and tenant that made a call get its receipt, a failed commit
+     * Recommended. In addition to {@link #V0_3}, a durable child saves its reminders with its state, {@link ChildContext#self}
+     * creates no child, only the user and tenant that made a call get its receipt, a failed commit
      * takes back the state, a default method that may hide a key is refused, and the starter refuses unresolved placeholders
      * and answers a lost answer with status 410.
      */

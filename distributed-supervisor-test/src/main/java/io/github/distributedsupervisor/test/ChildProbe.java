@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
@@ -27,6 +28,7 @@ public final class ChildProbe<C extends Child> {
     private final Class<C> type;
     private final ChildFactory factory;
     private ChildSpec spec;
+    private Defaults defaults = Defaults.V0_2;
     private @Nullable ProbedLife life;
 
     private ChildProbe(Class<C> type, ChildFactory factory) {
@@ -74,6 +76,20 @@ public final class ChildProbe<C extends Child> {
     }
 
     /**
+     * Chooses the defaults of your application, which decide what a crash takes back. Call this before {@link #start}.
+     *
+     * @param version by default {@link Defaults#V0_2}
+     * @return this
+     */
+    public ChildProbe<C> defaults(Defaults version) {
+        if (life != null) {
+            throw new IllegalStateException("choose the defaults before start");
+        }
+        defaults = version;
+        return this;
+    }
+
+    /**
      * Starts the child.
      *
      * @param arguments the arguments of the child
@@ -85,7 +101,7 @@ public final class ChildProbe<C extends Child> {
         if (life != null && life.status() != null) {
             throw new IllegalStateException("the child has started already");
         }
-        life = new ProbedLife(spec.args(arguments), factory, type);
+        life = new ProbedLife(spec.args(arguments), factory, type, defaults);
         life.begin();
         return this;
     }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
@@ -84,11 +85,11 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     /** The number of the next message. Each claim creates a new mailbox, which begins with 0. */
     private long sequence;
 
-    ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type) {
+    ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
-        this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec);
+        this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec, defaults);
         this.streams = ProbedStreams.of(codec, thread, time);
         ProcessServices services = new ProcessServices(
                 thread,

@@ -48,6 +48,10 @@ public record CallRules(
 
     /** Without limits and settings, for a child that runs outside a supervisor. */
     public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec) {
+        return plain(loader, packages, codec, Defaults.V0_2);
+    }
+
+    public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec, Defaults defaults) {
         return of(
                 Set.of(),
                 List.of(),
@@ -55,6 +59,6 @@ public record CallRules(
                 codec,
                 SizeLimits.NONE,
                 new OnceRules(Integer.MAX_VALUE, null),
-                Defaults.V0_2);
+                defaults);
     }
 }
