@@ -278,6 +278,7 @@ class TurnsTest {
     }
 
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // a future is the answer of the script
     void openCallCanWaitForItsOwnReminder() {
         CompletableFuture<Object> rung = new CompletableFuture<>();
         script("deadline", (context, lines) -> rung.complete("rung"));
