@@ -10,6 +10,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +23,13 @@ class ClassCyclesTest {
     private static final String INTERNAL = "io.github.distributedsupervisor.internal.";
 
     @ParameterizedTest
-    @ValueSource(strings = "host")
+    @ValueSource(strings = {"host", "child"})
     void topLevelClassesFormNoCycle(String internalPackage) {
         slices().assignedFrom(new TopLevelClasses(INTERNAL + internalPackage))
                 .should()
                 .beFreeOfCycles()
+                // two interfaces: that of a process, and that of its callbacks
+                .ignoreDependency(RunningChild.class, ProcessOwner.class)
                 .check(classesOf(internalPackage));
     }
 

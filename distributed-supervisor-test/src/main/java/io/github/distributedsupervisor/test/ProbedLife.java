@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
+import io.github.distributedsupervisor.internal.child.ChildThreads;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
@@ -107,12 +108,18 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
                 "",
                 null,
                 () -> true,
-                calls,
-                streams.invoker());
+                calls);
         this.host = new Host(new HostParts(
                 this,
                 (node, request) -> CompletableFuture.completedFuture(null),
-                (claimed, mailbox) -> new ChildProcess(name(), claimed.incarnation(), mailbox, services, this),
+                (claimed, mailbox) -> new ChildProcess(
+                        name(),
+                        claimed.incarnation(),
+                        mailbox,
+                        services,
+                        this,
+                        streams.invoker(),
+                        new ChildThreads(thread, task -> {}, false)),
                 new ProbedNode(),
                 new EventDispatcher(List.of(), Thread::new),
                 time,

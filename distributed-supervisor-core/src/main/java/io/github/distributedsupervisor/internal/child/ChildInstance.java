@@ -39,7 +39,7 @@ final class ChildInstance {
     private final ProcessContext context;
     private volatile boolean needsCapture;
 
-    ChildInstance(InstanceParts parts, ChildTimers timers) {
+    ChildInstance(InstanceParts parts, ChildTimers timers, Invoker invoker) {
         this.parts = parts;
         this.child = parts.child();
         this.ending = parts.ending();
@@ -50,7 +50,7 @@ final class ChildInstance {
         this.commits = new FailedCommits(parts, state);
         this.crashes = new Crashes(parts, commits);
         this.once = new OnceCalls(parts, state, reminders, commits);
-        this.messages = new MessageHandling(parts, crashes, commits, background, once);
+        this.messages = new MessageHandling(parts, crashes, commits, background, once, invoker);
         this.runs = new RunHandling(parts, reminders, crashes, commits);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);

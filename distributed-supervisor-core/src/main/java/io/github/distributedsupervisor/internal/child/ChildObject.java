@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** The user's {@link Child} object, and what its class says about it. Used on the child's thread only, except where noted. */
 final class ChildObject {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ChildObject.class);
 
     final String name;
     final InstanceMaker maker;

@@ -72,9 +72,16 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     /** The step of the last {@link #captureIfChanged}, or {@link #CAPTURE_WAITS}. */
     private volatile int capturedStep;
 
-    /** With the shared threads of the services. */
+    /** With the shared threads of the services, and without streams. */
     public ChildProcess(String name, long incarnation, Mailbox mailbox, ProcessServices services, InstanceMaker maker) {
-        this(name, incarnation, mailbox, services, maker, new ChildThreads(services.executor(), task -> {}, false));
+        this(
+                name,
+                incarnation,
+                mailbox,
+                services,
+                maker,
+                Invoker.PLAIN,
+                new ChildThreads(services.executor(), task -> {}, false));
     }
 
     public ChildProcess(
@@ -83,6 +90,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             Mailbox mailbox,
             ProcessServices services,
             InstanceMaker maker,
+            Invoker invoker,
             ChildThreads threads) {
         this.name = name;
         this.incarnation = incarnation;
@@ -92,7 +100,8 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         this.ending = new Ending(name, services.fatal());
         this.child = new ChildObject(name, maker, ending);
         this.timers = new ChildTimers(services.timer(), thread::wake);
-        this.instance = new ChildInstance(new InstanceParts(child, ending, owner, thread, mailbox, services), timers);
+        this.instance =
+                new ChildInstance(new InstanceParts(child, ending, owner, thread, mailbox, services), timers, invoker);
         this.turns = instance.turns;
         this.limits = new StopLimits(services.timer(), thread.slot, ending);
         this.starting = new LimitedMethod(limits);

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Whether and why one instance ends: by a crash, or because the child has asked for it. Any thread. */
 final class Ending {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Ending.class);
 
     private final String name;
     private final Consumer<VirtualMachineError> fatal;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FailedCommits {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
+    private static final Logger LOG = LoggerFactory.getLogger(FailedCommits.class);
 
     private final ChildObject child;
     private final Ending ending;

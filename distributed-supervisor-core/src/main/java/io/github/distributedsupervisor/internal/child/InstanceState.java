@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Restores and captures the state of one instance, together with its receipts. Used on the child's thread only. */
 final class InstanceState {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceState.class);
 
     private final ChildObject child;
     private final Ending ending;

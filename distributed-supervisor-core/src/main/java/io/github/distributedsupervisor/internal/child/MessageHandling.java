@@ -32,9 +32,15 @@ final class MessageHandling {
     private final FailedCommits commits;
     private final BackgroundWork background;
     private final OnceCalls once;
+    private final Invoker invoker;
 
     MessageHandling(
-            InstanceParts parts, Crashes crashes, FailedCommits commits, BackgroundWork background, OnceCalls once) {
+            InstanceParts parts,
+            Crashes crashes,
+            FailedCommits commits,
+            BackgroundWork background,
+            OnceCalls once,
+            Invoker invoker) {
         this.parts = parts;
         this.child = parts.child();
         this.services = parts.services();
@@ -42,6 +48,7 @@ final class MessageHandling {
         this.commits = commits;
         this.background = background;
         this.once = once;
+        this.invoker = invoker;
     }
 
     Work workFor(Delivery delivery) {
@@ -124,7 +131,7 @@ final class MessageHandling {
                     return task != null ? task.run(receiver) : receiver.onCall(read);
                 }
                 case INVOKE, INVOKE_ONCE, SUBSCRIBE -> {
-                    return services.invoker().invoke(envelope, read, receiver, background);
+                    return invoker.invoke(envelope, read, receiver, background);
                 }
                 case STREAM_SIGNAL -> reply = Reply.Refused.NOT_HERE;
                 case INVOKE_CAST -> {

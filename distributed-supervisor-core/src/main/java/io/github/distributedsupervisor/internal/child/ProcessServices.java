@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param observing calls the message observer; null without one
  * @param permit whether children may run now; called before each start, message and timer, so it must be fast
  * @param calls carries the context of callers and the exceptions of children
- * @param invoker calls the methods of children
  */
 public record ProcessServices(
         Executor executor,
@@ -46,5 +45,4 @@ public record ProcessServices(
         String name,
         @Nullable Observing observing,
         BooleanSupplier permit,
-        CallRules calls,
-        Invoker invoker) {}
+        CallRules calls) {}

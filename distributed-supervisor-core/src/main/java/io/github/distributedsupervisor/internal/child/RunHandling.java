@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** Makes the work for the runs of schedules and reminders. Used on the child's thread only. */
 final class RunHandling {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RunHandling.class);
 
     private final InstanceParts parts;
     private final Reminders reminders;

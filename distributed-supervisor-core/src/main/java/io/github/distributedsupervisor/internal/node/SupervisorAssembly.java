@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildThreads;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.child.Invoker;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
@@ -263,12 +264,11 @@ public final class SupervisorAssembly {
                 name,
                 observing,
                 guard::holds,
-                calls,
-                streams.invoker());
+                calls);
         ChildHost host = new ChildHost(new HostParts(
                 records,
                 transport::control,
-                processes(services, types, threads, watch),
+                processes(services, streams.invoker(), types, threads, watch),
                 links,
                 events,
                 threads,
@@ -548,7 +548,7 @@ public final class SupervisorAssembly {
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(
-            ProcessServices services, ChildTypes types, ThreadPools threads, ChildWatch watch) {
+            ProcessServices services, Invoker invoker, ChildTypes types, ThreadPools threads, ChildWatch watch) {
         ChildThreads shared = new ChildThreads(services.executor(), watch.hold(threads.reserve()), false);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         return (record, mailbox) -> {
@@ -559,6 +559,7 @@ public final class SupervisorAssembly {
                     mailbox,
                     services,
                     maker,
+                    invoker,
                     types.isUrgent(record.spec().type()) ? urgent : shared);
         };
     }

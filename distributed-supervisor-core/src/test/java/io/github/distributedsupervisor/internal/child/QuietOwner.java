@@ -72,8 +72,7 @@ public class QuietOwner implements ProcessOwner {
                 "",
                 null,
                 permit,
-                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()),
-                Invoker.PLAIN);
+                CallRules.plain(QuietOwner.class.getClassLoader(), Set.of(), new PlainCodec()));
     }
 
     /** Gives a process an existing child. */

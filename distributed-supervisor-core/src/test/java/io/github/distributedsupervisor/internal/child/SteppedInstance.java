@@ -35,7 +35,8 @@ public final class SteppedInstance implements ChildThread.Steps {
         ChildObject child = new ChildObject(process.name(), maker, ending);
         this.instance = new ChildInstance(
                 new InstanceParts(child, ending, owner, thread, mailbox, services),
-                new ChildTimers(services.timer(), () -> {}));
+                new ChildTimers(services.timer(), () -> {}),
+                Invoker.PLAIN);
     }
 
     /** @param onMessage runs when a message has arrived */

@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
-import io.github.distributedsupervisor.internal.child.Invoker;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
@@ -43,8 +42,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
                 node.process(),
                 null,
                 node::mayRun,
-                RULES,
-                Invoker.PLAIN);
+                RULES);
         this.instance = new SteppedInstance(this, mailbox, services, this, rest -> node.after(0, rest));
     }
 
