@@ -36,6 +36,9 @@ check holds UPDATE
 check holds UPDATE ASLEEP
 check holds NO_LEASE
 check holds JOB
+check holds EMPTY STEPS=2
+check holds EMPTY STEPS=2 UPDATE
+check holds EMPTY STEPS=2 LEFT_OVER FAULTS=0
 
 check fails RELEASE_BEFORE_STOP       # a fenced host releases a child that still runs
 check fails UPDATE COVERS_IS_AHEAD    # higher numbers are enough for an entry to count
@@ -56,4 +59,7 @@ check fails UPDATE MARK_BESIDE_OLD    # the list is marked while it has an old n
 check fails UPDATE OLD_RETURNS        # an old node is listed after that
 check fails UPDATE ASLEEP MARK_UNSAVED       # the list is marked before all changes are saved
 check fails UPDATE ASLEEP MARK_WHILE_WAITING # or while a dropped node has a lease
+check fails EMPTY STEPS=2 UPDATE FIRST_BESIDE_OLD          # the first list has the mark, and an old node
+check fails EMPTY STEPS=2 LEFT_OVER FAULTS=0 FIRST_OVER_MAP # or the map has an entry
+check fails EMPTY STEPS=2 UPDATE FIRST_REPLACES            # a late first list replaces another one
 exit $wrong

@@ -10,7 +10,8 @@
  *
  * -DUPDATE begins with the old protocol and one old node. -DNO_LEASE takes children from hosts that still run them,
  * and checks only the states. -DJOB takes them between two runs, and checks that no runs overlap.
- * -DASLEEP begins with a sleeping child instead of a running one.
+ * -DASLEEP begins with a sleeping child instead of a running one. -DEMPTY begins without a list and without a row, and
+ * -DLEFT_OVER adds an entry that an earlier supervisor has left in the map.
  */
 #ifndef STEPS
 #define STEPS 3  /* takes and changes by hosts */
@@ -73,6 +74,9 @@ bool marked, copied, knowsMark[2];
 #define READY 3
 byte prepared[2];
 inline newTerm() { term++; if :: !marked -> prepared[0] = IDLE; prepared[1] = IDLE :: else fi }
+
+/* Standby: the insert of the first list, which names its author, and the other node if the author knows it */
+bool hasList, inserts[2], withOther[2], withMark[2];
 
 /* for the checks */
 byte answered, answeredLife = 1, told, ended, sleptWith;
@@ -163,6 +167,25 @@ inline raise(r) { r.inc = (r.inc < FLOOR -> FLOOR : r.inc + 1) }
 #endif
 #define mayPrepare (!marked && listed[n] && !oldNode[n] && allNew && waited)
 
+#ifdef FIRST_BESIDE_OLD
+#define allWant (!oldNode[n])
+#else
+#define allWant (!oldNode[n] && !(withOther[n] && oldNode[other]))
+#endif
+#ifdef FIRST_OVER_MAP
+#define nothingExists (row.phase == NONE)
+#else
+#define nothingExists (row.phase == NONE && map.phase == NONE)
+#endif
+#ifdef FIRST_REPLACES
+#define insertSucceeds 1
+#else
+#define insertSucceeds (!hasList)
+#endif
+inline beginInsert(both) { inserts[n] = 1; withOther[n] = both; withMark[n] = allWant && nothingExists }
+inline endInsert(i) { inserts[i] = 0; withOther[i] = 0; withMark[i] = 0 }
+inline enter(i) { listed[i] = 1; lease[i] = 1; knowsMark[i] = marked && !oldNode[i] }
+
 /* Fencing.release; the row and the map get the record at any later time, or never */
 inline release() {
   own[n].rev++; own[n].phase = PASSIVE; own[n].inRun = 0; dirty[n] = 1; oldChange[n] = 0;
@@ -188,6 +211,19 @@ inline beginTake(removes) {
 proctype node(bit n) {
 end:
   do
+  /* the first list: read and begin the statement; commit */
+  :: d_step { !hasList && !inserts[n] -> beginInsert(0) }
+  :: d_step { !hasList && !inserts[n] -> beginInsert(1) }
+  :: d_step { inserts[n] ->
+       if
+       :: insertSucceeds -> hasList = 1; marked = withMark[n]; term++; enter(n); if :: withOther[n] -> enter(other) :: else fi
+       :: else
+       fi; endInsert(n);
+#ifndef FIRST_REPLACES
+       endInsert(other) /* it would fail whenever it arrives; this saves states */
+#endif
+     }
+
   /* a take: read and begin the statement; commit; hear the result */
   :: d_step { rowFirst && mayAct -> beginTake(0) }
   :: d_step { rowFirst && mayAct -> beginTake(1) }
@@ -267,9 +303,11 @@ end:
        lapsed[n] = stage[n] > 0
 #endif
      }
-  :: d_step { !lease[n] -> listed[n] = 1; lease[n] = 1; newTerm();
+  :: d_step { hasList && !lease[n] -> listed[n] = 1; lease[n] = 1; newTerm();
        if :: oldChange[n] -> dirty[n] = 0; tidy() :: else fi;
-#ifndef OLD_RETURNS
+#if defined(EMPTY)
+       oldNode[n] = oldNode[n] && !marked; /* it has started late, and is added as it is if the list allows that */
+#elif !defined(OLD_RETURNS)
        oldNode[n] = 0;
 #endif
        knowsMark[n] = marked && !oldNode[n]; prepared[n] = IDLE }
@@ -287,7 +325,16 @@ end:
 
 init {
   d_step {
-    listed[0] = 1; listed[1] = 1; lease[0] = 1; lease[1] = 1;
+#ifdef EMPTY
+#ifdef LEFT_OVER
+    map.inc = FLOOR; map.rev = 1; map.life = 1; map.phase = PASSIVE; map.calls = 128; answered = 128;
+#endif
+#ifdef UPDATE
+    oldNode[1] = 1;
+#endif
+    skip
+#else
+    hasList = 1; listed[0] = 1; listed[1] = 1; lease[0] = 1; lease[1] = 1;
     row.inc = FLOOR; row.rev = 2 * LEAP; row.life = 1; row.host = 1; row.calls = 128; answered = 128;
 #ifdef ASLEEP
     row.phase = PASSIVE;
@@ -299,6 +346,7 @@ init {
     oldNode[1] = 1
 #else
     marked = 1; knowsMark[0] = 1; knowsMark[1] = 1
+#endif
 #endif
   }
   atomic { run node(0); run node(1) }
@@ -325,7 +373,7 @@ end:
   /* the old protocol: the entry is lost with a dropped node, or is saved by the comparison; then the mark */
   :: d_step { !marked && !listed[map.host] && lease[map.host] && !dirty[1 - map.host] && save[1 - map.host].phase == NONE ->
        copy(map, row) }
-  :: d_step { !marked && !oldOrder(row, map) -> copy(row, map); check() }
-  :: d_step { !marked && allNew && waited && isReady(0) && isReady(1) -> marked = 1; term++ }
+  :: d_step { hasList && !marked && !oldOrder(row, map) -> copy(row, map); check() }
+  :: d_step { hasList && !marked && allNew && waited && isReady(0) && isReady(1) -> marked = 1; term++ }
   od
 }

@@ -3,13 +3,18 @@ package io.github.distributedsupervisor.internal.database;
 import io.github.distributedsupervisor.internal.cluster.LeasePolicy;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
 import java.util.Set;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Watches the list while it does not name this node, and takes it when it is abandoned. On the thread of the keeper. */
 final class Standby {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
 
     private final GroupKeeper keeper;
     private final LeasePolicy.Parts parts;
@@ -18,8 +23,12 @@ final class Standby {
     private final StandbyWatch watch = new StandbyWatch();
     private boolean taking;
 
-    /** What a standby finds. */
-    private record Reading(Group row, boolean oneIsDead, boolean hasChildren) {}
+    /**
+     * What a standby finds.
+     *
+     * @param isNew whether this node wants the mark, and neither the database nor the map has anything
+     */
+    private record Reading(Group row, boolean oneIsDead, boolean hasChildren, boolean isNew) {}
 
     Standby(GroupKeeper keeper, LeasePolicy.Parts parts, GroupGuard guard) {
         this.keeper = keeper;
@@ -50,8 +59,23 @@ final class Standby {
 
     private Reading find() {
         Group row = store.read();
+        boolean first = row.equals(Group.NONE);
+        boolean oneIsDead = guard.setup.successors().cannotAgree(row.nodes());
+        boolean hasChildren = first && store.hasChildren();
         return new Reading(
-                row, guard.setup.successors().cannotAgree(row.nodes()), row.equals(Group.NONE) && store.hasChildren());
+                row, oneIsDead, hasChildren, first && !hasChildren && guard.setup.mark() != null && isMapEmpty());
+    }
+
+    /** An earlier supervisor on the same members may have left records there. Only the switch gives them rows. */
+    private boolean isMapEmpty() {
+        try {
+            return guard.setup
+                    .records()
+                    .isMapEmpty(parts.context().directory().partitions().keysWhere((partition, owner) -> true));
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read the map, so the first list gets no mark", e);
+            return false;
+        }
     }
 
     /** @param known the row that this node knew before the read. The database may have lost it */
@@ -78,11 +102,13 @@ final class Standby {
         long least = lost ? needed : Math.min(needed, guard.rules.leastStillMillis(newest));
         guard.roles.watches(still, least, unknown);
         if (still >= least && mayTake(self)) {
-            Set<String> nodes =
-                    new TreeSet<>(guard.rules.applicants(newest, guard.members().peers()));
+            ListChanges.Members members = guard.members(); // once, so that the mark and the applicants fit together
+            Set<String> nodes = new TreeSet<>(guard.rules.applicants(newest, members.peers()));
             nodes.add(self.id());
-            Group next = keeper.next(
+            Group changed = keeper.next(
                     newest, nodes, self, lost || unknown || guard.waitMillis() > 0, Math.max(0, needed - still));
+            boolean marks = reading.isNew() && newest.equals(Group.NONE) && guard.rules.beginsWithMark(self, members);
+            Group next = marks ? changed.withMark() : changed;
             taking = true;
             keeper.write(next, () -> row.equals(Group.NONE) ? store.insert(next) : store.replaceIfStill(row, next));
         }

@@ -115,6 +115,13 @@ public class GroupRules {
                 .containsAll(self.row().nodes());
     }
 
+    /** Whether the first list of a cluster without records gets the mark, so that no switch is needed. */
+    public boolean beginsWithMark(Standing self, ListChanges.Members members) {
+        return members.allHeard()
+                && Stream.concat(Stream.of(self), members.peers().stream())
+                        .noneMatch(node -> node.rows() == Standing.Rows.UNWANTED);
+    }
+
     /** Whether a node may prepare for the mark. A dropped node may still take children through its map. */
     public boolean mayPrepareMark(Standing self, Collection<Standing> peers, long waitMillis) {
         return waitMillis == 0 && allSay(Standing.Rows.WANTED, self, peers);

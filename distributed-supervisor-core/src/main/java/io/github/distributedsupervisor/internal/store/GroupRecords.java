@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.store;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +17,9 @@ public interface GroupRecords {
 
     /** Brings the map up to date with the database, and returns the number of records that were copied into it. */
     int compare(Group list, List<Object> partitionKeys) throws Exception;
+
+    /** Whether the map has no record in these partitions. Blocks. */
+    boolean isMapEmpty(Set<Object> partitionKeys);
 
     /** Looks in the background for children that a dropped node has released. */
     default void lookForReleased(Group list) {}

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -44,6 +45,63 @@ class RowRecordsTest {
         script.run(TOLERANCE);
         assertThat(script.last().name()).isEqualTo(SimulatedClients.DURABLE);
         assertThat(script.database.row().waitMillis()).isZero();
+    }
+
+    @Test
+    void clusterOnAnEmptyDatabaseBeginsWithRows() {
+        SimulatedNode node = simulation.newNode(0);
+        simulation.grid.join(node);
+
+        Group first = firstList();
+        script.run(2 * LEASE);
+
+        assertThat(first.marked()).isTrue();
+        assertThat(node.isActive()).isTrue();
+        assertThat(script.database.row().term()).isEqualTo(first.term());
+        script.startAsleep(node);
+        assertThat(node.store().all()).isEmpty();
+    }
+
+    @Test
+    void firstListHasNoMarkBesideANodeWithoutTheSetting() {
+        SimulatedNode old = script.oldNode();
+        script.database.cutOff(old);
+        script.add(old);
+        simulation.grid.join(simulation.newNode(0));
+
+        Group first = firstList();
+        script.run(2 * LEASE);
+
+        assertThat(first.marked()).isFalse();
+        assertThat(script.database.row().lists(old.groupId())).isTrue();
+    }
+
+    @Test
+    void recordThatIsOnlyInTheMapGetsARowBeforeTheMark() {
+        simulation.store.failing = true;
+        SimulatedNode node = script.add();
+        ChildRecord left = ChildRecord.create(RowScript.spec(NAME, node, LEASE), null, "gone", UUID.randomUUID(), 0)
+                .running(0)
+                .passive(null, 0, node.time().epochMillis());
+        var unused = node.records().compareAndSet(null, left);
+        script.run(LEASE);
+        assertThat(script.database.row()).isEqualTo(Group.NONE);
+        simulation.store.failing = false;
+
+        Group first = firstList();
+        script.run(TOLERANCE);
+
+        assertThat(first.marked()).isFalse();
+        assertThat(script.database.row().marked()).isTrue();
+        assertThat(script.row().startId()).isEqualTo(left.startId());
+    }
+
+    private Group firstList() {
+        for (long passed = 0; passed < TOLERANCE && script.database.row().equals(Group.NONE); passed++) {
+            script.run(1);
+        }
+        assertThat(script.database.row()).isNotEqualTo(Group.NONE);
+        return script.database.row();
     }
 
     @Test

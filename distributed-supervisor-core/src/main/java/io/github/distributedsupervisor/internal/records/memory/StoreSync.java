@@ -280,6 +280,11 @@ public class StoreSync implements GroupRecords {
     }
 
     @Override
+    public boolean isMapEmpty(Set<Object> partitionKeys) {
+        return map.inPartitions(partitionKeys).isEmpty();
+    }
+
+    @Override
     public void dropUnsaved() {
         writes.dropAll();
     }

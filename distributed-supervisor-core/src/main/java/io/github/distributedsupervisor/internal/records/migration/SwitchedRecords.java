@@ -328,6 +328,11 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     }
 
     @Override
+    public boolean isMapEmpty(Set<Object> partitionKeys) {
+        return sync.isMapEmpty(partitionKeys);
+    }
+
+    @Override
     public void dropUnsaved() {
         sync.dropUnsaved();
     }
