@@ -183,8 +183,20 @@ public final class RegistryWhereabouts implements Whereabouts {
             return CompletableFuture.completedFuture(Found.NOTHING);
         }
         return records.whenFinal(tombstone, leaseRound)
+                .thenComposeAsync(
+                        stored -> stored
+                                ? remainsOf(tombstone)
+                                : CompletableFuture.completedFuture(Found.delayed("its end is not stored yet")),
+                        Runnable::run);
+    }
+
+    /** Reads again, because the confirmation may have come only after a merge, which has replaced the tombstone. */
+    private CompletableFuture<Found> remainsOf(ChildRecord tombstone) {
+        return records.read(tombstone.name())
                 .thenApplyAsync(
-                        stored -> stored ? Found.ended(tombstone.state()) : Found.delayed("its end is not stored yet"),
+                        now -> now != null && !now.live() && now.startId().equals(tombstone.startId())
+                                ? Found.ended(now.state())
+                                : Found.ON_ITS_WAY,
                         Runnable::run);
     }
 

@@ -56,6 +56,11 @@ public final class ReceiptFrame {
         return saved != null && isIn(saved) && ByteBuffer.wrap(saved).getLong(UNTIL_AT) > now;
     }
 
+    /** Until when its receipts are needed, in epoch millis; 0 without any. */
+    static long until(byte @Nullable [] saved) {
+        return saved != null && isIn(saved) ? ByteBuffer.wrap(saved).getLong(UNTIL_AT) : 0;
+    }
+
     /** Empty when there are none. */
     public static ByteBuffer receiptsOf(byte @Nullable [] saved) {
         return saved != null && isIn(saved)
@@ -84,9 +89,7 @@ public final class ReceiptFrame {
         ByteBuffer second = receiptsOf(later);
         int firstSenders = first.getInt();
         int secondSenders = second.getInt();
-        long until = Math.max(
-                ByteBuffer.wrap(earlier).getLong(UNTIL_AT),
-                ByteBuffer.wrap(later).getLong(UNTIL_AT));
+        long until = Math.max(until(earlier), until(later));
         ByteBuffer both = around(new byte[0], Integer.BYTES + first.remaining() + second.remaining(), until)
                 .putInt(firstSenders + secondSenders)
                 .put(take(first, firstSenders * SENDER))

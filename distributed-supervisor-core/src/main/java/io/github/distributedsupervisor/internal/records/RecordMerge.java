@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Without a quorum, both sides have run the child. The record of the larger side wins.
  *   <li>With a quorum, only one side has continued to run the child. The newest record wins, even if Hazelcast treats
  *       its side as the smaller one.
- *   <li>A child that was removed on one side stays removed. There is one exception: a failed start on one side does not
- *       remove a child that has run on the other, because a caller may already use it.
+ *   <li>A child that was removed on one side stays removed. But a failed start on one side does not remove a child that
+ *       has run on the other, because a caller may already use it. Neither does an end that the side with the quorum
+ *       never saw, once that side has taken the child over and has receipts of later calls.
  *   <li>Its tombstone keeps the receipts of the last calls, whichever side has them.
  *   <li>If the sides have run different instances, the winner gets the highest incarnation, so that no earlier instance
  *       can look newer.
@@ -63,7 +64,10 @@ public final class RecordMerge {
     }
 
     private static ChildRecord ofOneChild(ChildRecord existing, ChildRecord merging, boolean quorum) {
-        boolean merges = merging.live() && merging.phase() != Phase.STOPPING;
+        if (quorum && (hasOutlived(existing, merging) || hasOutlived(merging, existing))) {
+            return hasEnded(merging) ? existing : merging;
+        }
+        boolean merges = !hasEnded(merging);
         if (!existing.live()) {
             boolean onlyFailed = existing.onlyFailedToStart() && merges && merging.established();
             return onlyFailed ? keep(merging, existing) : keep(withReceipts(existing, existing, merging), merging);
@@ -84,6 +88,19 @@ public final class RecordMerge {
         return sameInstance && !establishes(other, winner) ? winner : keep(winner, other);
     }
 
+    private static boolean hasEnded(ChildRecord record) {
+        return !record.live() || record.phase() == Phase.STOPPING;
+    }
+
+    /** No node claims a child after its confirmed end. So this termination or expiry has stayed on a node that was cut off. */
+    private static boolean hasOutlived(ChildRecord successor, ChildRecord ended) {
+        return hasEnded(ended)
+                && !hasEnded(successor)
+                && successor.incarnation() > ended.incarnation()
+                && successor.history().movedAt() > ended.changedAt()
+                && successor.hasReceipts(Math.max(ended.changedAt(), ReceiptFrame.until(ended.state())));
+    }
+
     /**
      * Gives the result for an ended child its receipts. Those of an outdated record were never answered, unless it is
      * this record that ends the child.
@@ -93,8 +110,7 @@ public final class RecordMerge {
         if (!isNewer(other, ended)) {
             receipts = result.live() ? ReceiptFrame.union(null, ended.state()) : null; // a tombstone has them
         } else {
-            boolean endedToo = !other.live() || other.phase() == Phase.STOPPING;
-            receipts = ReceiptFrame.union(endedToo ? null : ended.state(), other.state());
+            receipts = ReceiptFrame.union(hasEnded(other) ? null : ended.state(), other.state());
         }
         return receipts == null ? result : result.checkpointed(receipts);
     }

@@ -71,8 +71,8 @@ class RecordMergeTest {
 
     @Test
     void terminationOfAnOutdatedHostKeepsTheReceiptsOfBothSides() {
-        ChildRecord ended = withReceipts(before, 1, 2).removed(null, 2_000);
-        ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 3);
+        ChildRecord ended = withReceipts(before, 1, 3).removed(null, 2_000);
+        ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 2);
 
         for (ChildRecord live : List.of(takenOver, takenOver.passive(null, 0, 7_001))) {
             assertThat(receiptsOf(RecordMerge.merge(live, ended, true))).containsExactly(1, 2, 3);
@@ -80,11 +80,30 @@ class RecordMergeTest {
         }
     }
 
-    /** Each call has a sender of its own. */
+    @Test
+    void terminationThatWasNeverConfirmedDoesNotRemoveLaterCalls() {
+        ChildRecord stopping = withReceipts(before, 1, 2).stopping(2_000);
+        ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 3);
+
+        for (ChildRecord ended : List.of(stopping, stopping.removed(null, 2_001), before.removed(null, 2_000))) {
+            assertThat(RecordMerge.merge(takenOver, ended, true)).isSameAs(takenOver);
+            assertThat(RecordMerge.merge(ended, takenOver, true)).isSameAs(takenOver);
+        }
+    }
+
+    @Test
+    void restartOnAHostThatIsCutOffDoesNotUndoATermination() {
+        ChildRecord ended = withReceipts(before, 1).removed(null, 2_000);
+        ChildRecord restarted = withReceipts(before.restarting(before.history(), true, 3_000), 1, 2);
+
+        assertThat(RecordMerge.merge(ended, restarted, true).live()).isFalse();
+    }
+
+    /** Each call has a sender of its own, and a higher number means a later call. */
     private static ChildRecord withReceipts(ChildRecord record, int... calls) {
         Receipts receipts = new Receipts();
         for (int call : calls) {
-            receipts.heardFrom(idOf(call).source(), 1, Long.MAX_VALUE);
+            receipts.heardFrom(idOf(call).source(), 1, 600_000L + call);
             receipts.put(Receipts.Receipt.open(idOf(call), 0, new byte[0], 0));
         }
         return record.checkpointed(receipts.addTo(new byte[] {42}));
