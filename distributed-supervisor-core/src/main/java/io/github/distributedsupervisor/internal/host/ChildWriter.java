@@ -74,8 +74,8 @@ final class ChildWriter {
     /** Whether the store has the record that the host has written last. Control thread only. */
     private boolean stored;
 
-    /** Control thread only. */
-    private boolean replaced;
+    /** Whether the record is no longer this node's. Changed on the control thread only. */
+    private volatile boolean replaced;
 
     private sealed interface Write {}
 
@@ -359,6 +359,10 @@ final class ChildWriter {
             UnaryOperator<ChildRecord> update,
             Executor thread,
             Consumer<@Nullable Outcome> end) {
+        if (replaced) { // a later state must not be saved without the reminders of the turn that was refused
+            end.accept(null);
+            return;
+        }
         ChildRecord changed;
         try {
             changed = update.apply(record);

@@ -186,13 +186,25 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
         List<CompletableFuture<Checkpoint>> all = List.of(commit(1, ChildChange.NONE), commit(2, ChildChange.NONE));
         writer.afterFencing(record -> record, record -> heard.add("saved after fencing"));
 
-        for (int i = 0; i < 2; i++) {
-            saves.remove().outcome().complete(Outcome.of(false, writer.record()));
-            runControl();
-        }
+        saves.remove().outcome().complete(Outcome.of(false, writer.record()));
+        runControl();
 
         assertThat(all).allMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(heard).containsExactly("replaced");
+    }
+
+    @Test
+    void stateIsNotSavedWithoutTheRemindersOfARefusedWrite() {
+        var refused = commit(1, remind("ship", 5L));
+        var later = commit(2, ChildChange.NONE);
+        writer.change(record -> record.released(null, new byte[] {2}, 0), () -> {}, () -> heard.add("not released"));
+
+        saves.remove().outcome().complete(Outcome.of(false, writer.record()));
+        runControl();
+
+        assertThat(saves).isEmpty();
+        assertThat(List.of(refused, later)).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(heard).containsExactly("replaced", "not released");
     }
 
     @Test
