@@ -31,6 +31,7 @@ final class SimulatedDatabase {
     private final MemoryStore children;
     private final Set<SimulatedNode> cutOff = new HashSet<>();
     private Group row = Group.NONE;
+    private long listChangedAt;
     private boolean wentBack;
     private final Map<String, Long> dueAt = new HashMap<>();
     private boolean onServer;
@@ -42,6 +43,10 @@ final class SimulatedDatabase {
 
     Group row() {
         return row;
+    }
+
+    boolean listIsOlderThan(long millis) {
+        return simulation.now() - listChangedAt > millis;
     }
 
     /** Changes the row as an administrator or the restore of a backup does. */
@@ -172,6 +177,7 @@ final class SimulatedDatabase {
             if (matches) {
                 Group old = row;
                 row = next;
+                listChangedAt = simulation.now();
                 simulation.trace(node, "WRITES", next);
                 if (!old.equals(Group.NONE) && !old.lists(node.groupId())) {
                     simulation.referee.standbyTakesOver();

@@ -138,7 +138,11 @@ final class SimulatedFaults {
 
     private void clearMap() {
         // a node that has just become a coordinator does not know yet which names are taken
-        if (simulation.grid.quiet() && simulation.grid.only().quietFor(2 * Simulation.SWEEP)) {
+        if (simulation.grid.quiet()
+                && simulation.grid.only().quietFor(2 * Simulation.SWEEP)
+                && (simulation.database == null
+                        || simulation.database.row().marked()
+                        || simulation.database.listIsOlderThan(2 * Simulation.SWEEP))) {
             simulation.trace("THE MAP IS CLEARED");
             simulation.grid.only().clearMap();
         }
