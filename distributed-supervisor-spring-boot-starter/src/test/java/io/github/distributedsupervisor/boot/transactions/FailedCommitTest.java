@@ -112,6 +112,10 @@ class FailedCommitTest {
 
         void checkOutByReminder();
 
+        void addAndRemind(String line, Fault fault);
+
+        boolean hasReminder();
+
         void refuse();
 
         List<String> lines();
@@ -248,6 +252,18 @@ class FailedCommitTest {
         @Override
         public void checkOutThroughBean(Fault fault) {
             checkOut(fault);
+        }
+
+        @Override
+        @Transactional
+        public void addAndRemind(String line, Fault fault) {
+            add(line, fault);
+            context().remind("ship", Duration.ofHours(1));
+        }
+
+        @Override
+        public boolean hasReminder() {
+            return !context().reminders().isEmpty();
         }
 
         @Override
@@ -535,6 +551,17 @@ class FailedCommitTest {
                     .hasMessageContaining("DuplicateKey");
 
             assertLines(cart, "a");
+        }
+
+        @Test
+        void reminderOfADurableChildIsTakenBack() {
+            Cart cart = cart("durable");
+
+            assertThatThrownBy(() -> cart.addAndRemind("b", Fault.DUPLICATE)).isInstanceOf(RuntimeException.class);
+
+            assertThat(cart.hasReminder()).isFalse();
+            cart.addAndRemind("b", Fault.NONE);
+            assertThat(cart.hasReminder()).isTrue();
         }
 
         @Test
