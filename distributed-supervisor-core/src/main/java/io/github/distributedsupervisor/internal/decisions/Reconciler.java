@@ -192,7 +192,8 @@ public final class Reconciler {
         return switch (record.phase()) {
             case REMOVED -> {
                 boolean expired =
-                        input.now() - record.changedAt() > input.limits().tombstoneMillis();
+                        input.now() - record.changedAt() > input.limits().tombstoneMillis()
+                                && !record.hasReceipts(input.now()); // a merge can add later ones
                 yield expired ? new Action.Forget(record) : null;
             }
             case QUARANTINED, UNREADABLE -> null; // nothing to do until a request or a repair

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordLookup.Search;
+import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistryWhereabouts implements Whereabouts {
 
+    /** A search that never ends would hold up all later messages to that name. After this time, it begins again. */
+    private static final long CONFIRMATION_MILLIS = 10_000;
+
     private final NodeDirectory directory;
     private final RecordLookup records;
     private final ChildHost host;
@@ -29,6 +33,7 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final BooleanSupplier cutOff;
     private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
     private final BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake;
+    private final Timer timer;
 
     public RegistryWhereabouts(
             NodeDirectory directory,
@@ -37,7 +42,8 @@ public final class RegistryWhereabouts implements Whereabouts {
             ChildTypes types,
             BooleanSupplier cutOff,
             Supplier<CompletableFuture<@Nullable Void>> leaseRound,
-            BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake) {
+            BiFunction<String, Boolean, CompletableFuture<NodeReply>> wake,
+            Timer timer) {
         this.directory = directory;
         this.records = records;
         this.host = host;
@@ -45,6 +51,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         this.cutOff = cutOff;
         this.leaseRound = leaseRound;
         this.wake = wake;
+        this.timer = timer;
     }
 
     @Override
@@ -182,7 +189,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
             return CompletableFuture.completedFuture(Found.NOTHING);
         }
-        return records.whenFinal(tombstone, leaseRound)
+        return timer.limit(records.whenFinal(tombstone, leaseRound), CONFIRMATION_MILLIS)
                 .thenComposeAsync(
                         stored -> stored
                                 ? remainsOf(tombstone)

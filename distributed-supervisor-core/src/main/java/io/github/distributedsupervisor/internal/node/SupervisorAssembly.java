@@ -284,7 +284,8 @@ public final class SupervisorAssembly {
                 // a node that has left needs no lease to ask the coordinators
                 () -> guard.isCutOff() && !runtime.get().hasLeft(),
                 () -> runtime.get().hasLeft() ? CompletableFuture.completedFuture(null) : host.confirmation(),
-                (child, creates) -> supervisor.get().wake(child, creates));
+                (child, creates) -> supervisor.get().wake(child, creates),
+                threads.timer());
         channels.set(new Channels(
                 directory::self,
                 whereabouts,

@@ -80,6 +80,9 @@ public final class RecordMerge {
                     ? keep(withReceipts(asRemoved(merging), merging, existing), existing)
                     : ended(withReceipts(existing, merging, existing), merging);
         }
+        if (existing.phase() == Phase.STOPPING && merging.incarnation() > existing.incarnation()) {
+            return keep(withReceipts(existing, existing, merging), merging);
+        }
         boolean sameInstance = existing.incarnation() == merging.incarnation() && sameHost(existing, merging);
         boolean smallerIsNewer = quorum && existing.phase() != Phase.STOPPING && isNewer(merging, existing);
         ChildRecord winner = smallerIsNewer ? merging : existing;

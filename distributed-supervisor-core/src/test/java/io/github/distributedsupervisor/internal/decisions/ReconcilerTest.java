@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.ArrayList;
@@ -434,6 +435,18 @@ class ReconcilerTest {
         assertThat(decideAt(tombstone.changedAt() + 60_000)).isEmpty();
 
         assertThat(decideAt(tombstone.changedAt() + 60_001)).containsExactly(new Action.Forget(tombstone));
+    }
+
+    @Test
+    void keepsATombstoneWhileItsReceiptsAreNeeded() {
+        ChildRecord removed = record(Phase.REMOVED, null, 5);
+        long until = removed.changedAt() + 90_000;
+        ChildRecord tombstone = removed.checkpointed(
+                ReceiptFrame.around(new byte[0], Integer.BYTES, until).putInt(0).array());
+        coordinated.add(tombstone);
+        assertThat(decideAt(until - 1)).isEmpty();
+
+        assertThat(decideAt(until + 1)).containsExactly(new Action.Forget(tombstone));
     }
 
     // ---- sleeping children

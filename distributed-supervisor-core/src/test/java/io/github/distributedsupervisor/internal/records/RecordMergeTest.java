@@ -71,12 +71,14 @@ class RecordMergeTest {
 
     @Test
     void terminationOfAnOutdatedHostKeepsTheReceiptsOfBothSides() {
-        ChildRecord ended = withReceipts(before, 1, 3).removed(null, 2_000);
+        ChildRecord outdated = withReceipts(before, 1, 3);
         ChildRecord takenOver = withReceipts(before.claimedBy("d", 7_000), 1, 2);
 
-        for (ChildRecord live : List.of(takenOver, takenOver.passive(null, 0, 7_001))) {
-            assertThat(receiptsOf(RecordMerge.merge(live, ended, true))).containsExactly(1, 2, 3);
-            assertThat(receiptsOf(RecordMerge.merge(ended, live, true))).containsExactly(1, 2, 3);
+        for (ChildRecord ended : List.of(outdated.removed(null, 2_000), outdated.stopping(2_000))) {
+            for (ChildRecord live : List.of(takenOver, takenOver.passive(null, 0, 7_001))) {
+                assertThat(receiptsOf(RecordMerge.merge(live, ended, true))).containsExactly(1, 2, 3);
+                assertThat(receiptsOf(RecordMerge.merge(ended, live, true))).containsExactly(1, 2, 3);
+            }
         }
     }
 

@@ -212,7 +212,8 @@ final class AccountCallers {
                 TYPES,
                 node.authority()::isCutOff,
                 node.host()::confirmation,
-                (name, creates) -> wake(node, new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)));
+                (name, creates) -> wake(node, new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)),
+                node.threads().timer());
     }
 
     private static CompletableFuture<NodeReply> wake(SimulatedNode node, ChildRequest.Wake request) {
