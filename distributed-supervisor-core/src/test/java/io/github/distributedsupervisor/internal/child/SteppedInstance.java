@@ -39,7 +39,7 @@ public final class SteppedInstance implements ChildThread.Steps {
                 Invoker.PLAIN);
     }
 
-    /** @param onMessage runs when a message has arrived */
+    /** Starts the child. The action runs whenever a message has arrived. */
     public void start(byte @Nullable [] state, ProcessOwner host, Runnable onMessage) {
         owner.connect(host);
         mailbox.setConsumer(onMessage);
@@ -74,7 +74,9 @@ public final class SteppedInstance implements ChildThread.Steps {
 
     /** Commits what the child has changed, even after a crash. */
     public void commit() {
-        step(instance.turns::checkpoint);
+        step(() -> {
+            var unused = instance.turns.checkpoint();
+        });
     }
 
     /** Null unless it has crashed, or has asked for its end. */

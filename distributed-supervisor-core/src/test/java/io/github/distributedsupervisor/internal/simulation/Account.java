@@ -37,8 +37,6 @@ final class Account implements Child, Stateful<Long>, AccountCalls {
         }
     };
 
-    private static final RuntimeException CRASH = new Simulation.Violation("as told");
-
     private final Simulation simulation;
     private final TurnReferee referee;
     private final SimulatedProcess process;
@@ -109,7 +107,7 @@ final class Account implements Child, Stateful<Long>, AccountCalls {
         if (simulation.crashes(NAME, 6)) {
             last.crashed = true;
             if (simulation.chance(50)) {
-                throw CRASH;
+                throw new Simulation.Violation("as told");
             }
             context.stopAbnormally("as told");
         }

@@ -8,7 +8,7 @@ interface AccountCalls {
     long KEEP = -1;
     long CANCEL = -2;
 
-    /** @param remindAfter in milliseconds, or {@link #KEEP} or {@link #CANCEL} */
+    /** Sets the reminder after so many milliseconds, unless that is {@link #KEEP} or {@link #CANCEL}. */
     long add(@RequestKey String key, long remindAfter);
 
     long close(@RequestKey String key);

@@ -35,9 +35,9 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
                 Account.CODEC,
                 SizeLimits.NONE,
                 node.time(),
-                AccountProcess::notSimulated,
-                AccountProcess::notSimulated,
-                name -> notSimulated(),
+                () -> null,
+                () -> null,
+                name -> null,
                 error -> {},
                 node.process(),
                 null,
@@ -50,10 +50,6 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
         CallRules plain = CallRules.plain(Account.class.getClassLoader(), Set.of(), Account.CODEC);
         return new CallRules(
                 plain.answers(), plain.contexts(), plain.writer(), plain.reader(), plain.once(), Defaults.V0_4);
-    }
-
-    private static <T> T notSimulated() {
-        throw new UnsupportedOperationException();
     }
 
     @Override

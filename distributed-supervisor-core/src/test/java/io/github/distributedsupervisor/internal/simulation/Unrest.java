@@ -90,14 +90,15 @@ final class Unrest {
                 .filter(each -> each.getValue() > allowed(each.getKey(), counts))
                 .map(each -> each.getKey().what() + " of " + each.getKey().subject() + ", " + each.getValue()
                         + " times in " + WINDOW + " ms")
-                .findFirst()
+                .reduce((some, more) -> some + "; " + more)
                 .orElse(null);
     }
 
     private int allowed(Topic topic, Map<Topic, Integer> counts) {
         if (topic.receiver() != null) {
             return switch ((NodeRequest.Kind) topic.what()) {
-                case LEASE, RELAY_LEASE, BULLETIN -> FOR_LEASES;
+                case LEASE, RELAY_LEASE -> FOR_LEASES;
+                case BULLETIN -> 2 * FOR_LEASES; // the relay gathers requests for half a round
                 case ANNOUNCE, COMPARE -> FOR_SWEEPS;
                 default -> 0;
             };

@@ -21,7 +21,7 @@ class UnrestTest {
         repeat(simulation, Simulation.SWEEP, node -> {
             var unused = node.transport().control(node.id(), new ChildRequest.Claim("none", 1, null));
         });
-        assertFails(simulation, "the requests and writes never came to rest: CLAIM of none");
+        assertFails(simulation, "CLAIM of none");
     }
 
     @Test
@@ -30,7 +30,7 @@ class UnrestTest {
         repeat(simulation, 20, node -> {
             var unused = node.host().confirmation();
         });
-        assertFails(simulation, "the requests and writes never came to rest: LEASE");
+        assertFails(simulation, "LEASE of");
     }
 
     @ParameterizedTest
