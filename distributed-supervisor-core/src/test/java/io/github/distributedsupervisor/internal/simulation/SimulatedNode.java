@@ -613,6 +613,7 @@ final class SimulatedNode {
         } else {
             lookAtLease();
             action.run();
+            leaseWasOver = leaseWasOver && leaseIsOver(); // a late renewal can end again before the next action
         }
     }
 
