@@ -182,7 +182,7 @@ final class GroupKeeper {
         Announced before = announced;
         announced = new Announced(self.row().term(), self.isListed(), guard.isAdmitted());
         if (announced.listed() != before.listed()) {
-            guard.setup.records().dropUnsaved(); // a standby saves nothing, also not later
+            guard.setup.records().dropUnsaved(announced.listed()); // a standby saves nothing, also not later
         }
         if (announced.admitted() != before.admitted()) {
             context.directory().announceAnew();

@@ -27,8 +27,12 @@ public interface GroupRecords {
     /** Reports that the database has lost this list, or an earlier change, and what shows it. */
     void wentBack(Group list, String evidence);
 
-    /** Forgets the changes that the store does not have, because other nodes have taken over the children. */
-    void dropUnsaved();
+    /**
+     * Forgets the changes that the store does not have, because other nodes have taken over the children.
+     *
+     * @param listed whether the list names this node from now on
+     */
+    void dropUnsaved(boolean listed);
 
     /** Removes all records from the map, but not from the store. Blocks. */
     void clearMap();

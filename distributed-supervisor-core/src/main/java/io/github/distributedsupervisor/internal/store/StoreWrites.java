@@ -57,6 +57,9 @@ public final class StoreWrites {
     private final LostChanges losses;
     private final @Nullable Function<String, @Nullable ChildRecord> map;
 
+    /** A dropped node repeats no refused save, because a slow repetition could arrive when it is listed again. */
+    private volatile boolean dropped;
+
     /**
      * Calls nothing yet.
      *
@@ -164,8 +167,9 @@ public final class StoreWrites {
         }
     }
 
-    /** Gives up all records that are not saved yet. */
-    public void dropAll() {
+    /** Gives up all records that are not saved yet, because the list has taken or dropped this node. */
+    public void dropAll(boolean listed) {
+        dropped = !listed;
         losses.forgetRows();
         answer(unsaved.dropAll(), WriteResult.REFUSED, new IllegalStateException(BatchStore.NOT_LISTED));
     }
@@ -261,6 +265,9 @@ public final class StoreWrites {
                 if (result != WriteResult.REFUSED) {
                     List<Waiter> waiters = cancelled ? unsaved.waitingFor(taken) : unsaved.decided(taken);
                     answers.add(() -> tell(waiters, taken, result));
+                } else if (!cancelled && dropped) {
+                    List<Waiter> waiters = unsaved.decided(taken);
+                    answers.add(() -> answer(waiters, result, new IllegalStateException(BatchStore.NOT_LISTED)));
                 } else if (!cancelled) {
                     answers.add(retryLater(taken, result, new IllegalStateException(BatchStore.NOT_LISTED)));
                 }

@@ -211,6 +211,21 @@ class StoreWritesTest {
     }
 
     @Test
+    void droppedNodeRepeatsNoRefusedSave() {
+        client.dropAll(false);
+        results.put("child", WriteResult.REFUSED);
+        CompletableFuture<WriteResult> save = client.save(recordOf("child", 0), Wait.UNTIL_DECIDED);
+        runCalls();
+        assertThat(save).isCompletedWithValue(WriteResult.REFUSED);
+        stored.clear();
+
+        retry();
+
+        assertThat(stored).isEmpty();
+        assertThat(client.report().unsaved()).isZero();
+    }
+
+    @Test
     void startOutlastsAShortLock() {
         locked = true;
         CompletableFuture<Boolean> start = save("child", 0);

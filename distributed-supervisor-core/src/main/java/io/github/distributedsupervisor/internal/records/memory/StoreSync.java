@@ -285,8 +285,8 @@ public class StoreSync implements GroupRecords {
     }
 
     @Override
-    public void dropUnsaved() {
-        writes.dropAll();
+    public void dropUnsaved(boolean listed) {
+        writes.dropAll(listed);
     }
 
     @Override

@@ -333,8 +333,8 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     }
 
     @Override
-    public void dropUnsaved() {
-        sync.dropUnsaved();
+    public void dropUnsaved(boolean listed) {
+        sync.dropUnsaved(listed);
     }
 
     @Override
