@@ -86,7 +86,7 @@ public class Lease {
         return everHeld && isOver();
     }
 
-    /** Whether {@link #holds} has returned false since the last {@link #clearLapse}. Then children may be waiting. */
+    /** Whether it was dropped or seen to be over since the last {@link #clearLapse}. Then children may be waiting. */
     public boolean lapsed() {
         return lapsed;
     }
@@ -118,8 +118,9 @@ public class Lease {
         revoked = until;
     }
 
-    /** Ends the lease now. */
+    /** Ends the lease now. That is a lapse, even if it is renewed before anybody looks, because children may be stopped. */
     public synchronized void drop() {
         until = now();
+        lapsed = true;
     }
 }

@@ -83,6 +83,17 @@ public class QuorumGuardTest {
     }
 
     @Test
+    void dropIsRememberedAlthoughNobodyHasLooked() {
+        guard.lease().renew(guard.lease().now());
+
+        guard.lease().drop();
+        guard.lease().renew(guard.lease().now());
+
+        assertThat(guard.holds()).isTrue();
+        assertThat(guard.lease().lapsed()).isTrue();
+    }
+
+    @Test
     void expiryIsRememberedAfterLateRenewal() {
         guard.lease().renew(guard.lease().now());
         clocks.pass(LEASE.toMillis() - 100);
