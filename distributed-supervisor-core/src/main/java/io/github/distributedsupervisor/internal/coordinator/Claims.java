@@ -140,11 +140,10 @@ public final class Claims {
             replyTo.accept(NodeReply.NONE);
             return;
         }
-        byte[] state = unsaved.stateFor(record);
         long now = context.time().epochMillis();
         ChildRecord free = record.phase() == Phase.PASSIVE ? record.resumed(null, now) : record;
         ChildRecord anew = free.claimedBy(directory.self(), context.takeovers().lowestIncarnation(now), now);
-        ChildRecord claimed = state == null ? anew : anew.checkpointed(state);
+        ChildRecord claimed = unsaved.addTo(anew, record.incarnation());
         Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());
         Consumer<NodeReply> failed = reply -> {

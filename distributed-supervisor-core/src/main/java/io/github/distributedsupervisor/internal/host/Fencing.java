@@ -53,7 +53,7 @@ public final class Fencing {
     void keep(HostedChild child, byte @Nullable [] state) {
         byte[] kept = records.stateToMerge(state, child.process().isDurable());
         if (kept != null) {
-            Objects.requireNonNull(keeper).keep(child.record(), kept);
+            Objects.requireNonNull(keeper).keep(child.record().withSpec(child.writer.plannedSpec()), kept);
         }
     }
 

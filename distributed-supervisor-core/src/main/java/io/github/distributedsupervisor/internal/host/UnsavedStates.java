@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,7 @@ public final class UnsavedStates implements Fencing.Keeper {
     private long bytes;
 
     /**
-     * @param record the record of the child when it stopped
+     * @param record the record of the child when it stopped, with the reminders that were not written yet
      * @param state its state when it stopped
      */
     private record Kept(ChildRecord record, byte[] state, long sinceMillis) {
@@ -87,10 +89,21 @@ public final class UnsavedStates implements Fencing.Keeper {
         }
     }
 
-    /** The state with which the next instance must start; null if there is none or another node has run the child. */
-    public byte @Nullable [] stateFor(ChildRecord record) {
-        Kept state = kept.get(record.name());
-        return state == null || state.incarnation() != record.incarnation() ? null : state.state();
+    /**
+     * Gives a claimed record the kept state and the reminders that belong to it, unless another node has run the child.
+     *
+     * @param before the incarnation before the claim
+     */
+    public ChildRecord addTo(ChildRecord claimed, long before) {
+        Kept last = kept.get(claimed.name());
+        if (last == null || last.incarnation() != before) {
+            return claimed;
+        }
+        List<PlannedRun> runs = Stream.concat(
+                        claimed.spec().runs().stream().filter(run -> !run.isReminder()),
+                        last.record().spec().runs().stream().filter(PlannedRun::isReminder))
+                .toList();
+        return claimed.withSpec(claimed.spec().withRuns(runs)).checkpointed(last.state());
     }
 
     @Override
