@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.TakeoverAuthority;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -24,7 +24,7 @@ public final class ActionRunner {
     private static final long RETRY_MILLIS = 100;
 
     private final NodeContext context;
-    private final Host host;
+    private final ChildHost host;
     private final Coordinator coordinator;
     private final Claims claims;
     private final RecordRepair repair;
@@ -44,7 +44,7 @@ public final class ActionRunner {
             Assignments assignments,
             Moves moves) {}
 
-    public ActionRunner(NodeContext context, Host host, Checks checks, Parts parts) {
+    public ActionRunner(NodeContext context, ChildHost host, Checks checks, Parts parts) {
         this.context = context;
         this.host = host;
         this.checks = checks;

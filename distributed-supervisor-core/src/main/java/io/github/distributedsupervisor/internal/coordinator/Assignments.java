@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -47,7 +47,7 @@ public final class Assignments {
     private boolean asksForClearance;
     private Timer.Task askAgain = () -> {};
 
-    public Assignments(NodeContext context, Host host, Claims claims, Checks checks, Arrivals arrivals) {
+    public Assignments(NodeContext context, ChildHost host, Claims claims, Checks checks, Arrivals arrivals) {
         this.context = context;
         this.claims = claims;
         this.checks = checks;

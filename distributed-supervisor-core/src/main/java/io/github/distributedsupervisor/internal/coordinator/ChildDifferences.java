@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.decisions.Audit;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import java.util.HashMap;
@@ -19,10 +19,10 @@ public final class ChildDifferences {
 
     static final int MOST = 1_000;
 
-    private final Host host;
+    private final ChildHost host;
     private final NodeDirectory directory;
 
-    public ChildDifferences(Host host, NodeDirectory directory) {
+    public ChildDifferences(ChildHost host, NodeDirectory directory) {
         this.host = host;
         this.directory = directory;
     }

@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeLoss;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
@@ -50,7 +50,7 @@ public final class ChildQueries {
     private static final long ENTRY_BYTES = 100;
 
     private final NodeContext context;
-    private final Host host;
+    private final ChildHost host;
     private final ChildTypes types;
     private final ChildDifferences childDifferences;
     private final ProcessLoad load = new ProcessLoad();
@@ -59,7 +59,7 @@ public final class ChildQueries {
 
     public ChildQueries(
             NodeContext context,
-            Host host,
+            ChildHost host,
             ChildTypes types,
             ChildDifferences childDifferences,
             Function<Query, NodeReply> declarations) {

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.LeaseAuthority;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * @param undrain handles the request to let this node take children again
  */
 public record ChildRequestHandler(
-        Host host,
+        ChildHost host,
         Coordinator coordinator,
         Claims claims,
         Moves moves,

@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -27,7 +27,7 @@ public final class Claims {
     private final NodeDirectory directory;
     private final ChildTypes types;
     private final CoordinatedRecords records;
-    private final Host host;
+    private final ChildHost host;
     private final UnsavedStates unsaved;
     private final Arrivals arrivals;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
@@ -36,7 +36,7 @@ public final class Claims {
             NodeContext context,
             ChildTypes types,
             CoordinatedRecords records,
-            Host host,
+            ChildHost host,
             UnsavedStates unsaved,
             Arrivals arrivals) {
         this.context = context;

@@ -9,8 +9,8 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -43,7 +43,7 @@ public final class Coordinator {
     private final ChildTypes types;
     private final CoordinatedRecords records;
     private final RestoredPartitions restored;
-    private final Host host;
+    private final ChildHost host;
     private final NodeDirectory directory;
     private final Claims claims;
     private final TakenNames taken;
@@ -75,7 +75,7 @@ public final class Coordinator {
             ChildTypes types,
             CoordinatedRecords records,
             RestoredPartitions restored,
-            Host host,
+            ChildHost host,
             Claims claims,
             TakenNames taken,
             Assignments assignments,

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
@@ -30,7 +30,7 @@ public final class Moves {
     private static final long ARRIVAL_MILLIS = 500;
 
     private final NodeContext context;
-    private final Host host;
+    private final ChildHost host;
     private final Checks checks;
     private final Arrivals arrivals;
     private final Window forBalance;
@@ -44,7 +44,7 @@ public final class Moves {
 
     private volatile boolean anyLeaves;
 
-    public Moves(NodeContext context, Host host, Checks checks, Arrivals arrivals) {
+    public Moves(NodeContext context, ChildHost host, Checks checks, Arrivals arrivals) {
         this.context = context;
         this.host = host;
         this.checks = checks;

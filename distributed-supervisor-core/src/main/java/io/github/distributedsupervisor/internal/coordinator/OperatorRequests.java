@@ -8,7 +8,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorRequests {
 
     private final NodeContext context;
-    private final Host host;
+    private final ChildHost host;
     private final CoordinatedRecords records;
     private final Coordinator coordinator;
     private final NodeDirectory directory;
 
-    public OperatorRequests(NodeContext context, Host host, CoordinatedRecords records, Coordinator coordinator) {
+    public OperatorRequests(NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
         this.context = context;
         this.host = host;
         this.records = records;

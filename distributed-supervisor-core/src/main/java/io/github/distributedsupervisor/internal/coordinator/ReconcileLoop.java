@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.OverdueClaims;
 import io.github.distributedsupervisor.internal.decisions.Reconciler;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -80,7 +80,7 @@ public final class ReconcileLoop {
      */
     public record Parts(
             Checks checks,
-            Host host,
+            ChildHost host,
             RestoredPartitions restored,
             LostNodes lost,
             TakenNames taken,

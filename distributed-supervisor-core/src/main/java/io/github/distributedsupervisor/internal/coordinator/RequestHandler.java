@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Receives the messages and requests of other nodes, and passes each request to the handler of its family. */
 public record RequestHandler(
-        Host host,
+        ChildHost host,
         ChildRequestHandler children,
         MembershipRequestHandler membership,
         AuditRequestHandler audits,

@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.TakeoverAuthority;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
@@ -29,7 +29,7 @@ final class Takeover {
     private static final long TOO_FEW_MILLIS = 500;
 
     private final NodeContext context;
-    private final Host host;
+    private final ChildHost host;
     private final Claims claims;
     private final TakeoverAuthority guard;
     private final Threads threads;
@@ -51,7 +51,7 @@ final class Takeover {
     }
 
     /** @param onCleared runs when this node may create and claim children again */
-    Takeover(NodeContext context, Host host, Claims claims, Runnable onCleared) {
+    Takeover(NodeContext context, ChildHost host, Claims claims, Runnable onCleared) {
         this.context = context;
         this.host = host;
         this.claims = claims;

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Ends children for good, on whichever node they run. Control thread only. */
 record Terminations(
-        NodeContext context, Coordinator coordinator, CoordinatedRecords records, Host host, Claims claims) {
+        NodeContext context, Coordinator coordinator, CoordinatedRecords records, ChildHost host, Claims claims) {
 
     /**
      * Stops a child permanently, on whichever node it runs. A repeated request gets the same answer as the first one,

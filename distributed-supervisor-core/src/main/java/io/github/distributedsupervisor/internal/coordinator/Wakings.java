@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.SpecChanges;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.host.Host;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -20,7 +20,7 @@ record Wakings(
         NodeContext context,
         Coordinator coordinator,
         CoordinatedRecords records,
-        Host host,
+        ChildHost host,
         ChildTypes types,
         Claims claims,
         Assignments assignments) {

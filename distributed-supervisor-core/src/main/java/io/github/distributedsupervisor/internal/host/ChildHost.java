@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * The entrance to the children of this node. It admits children and delivers their messages. It passes the events of
  * their processes to {@link ChildLife}, on the control thread.
  */
-public class ChildHost implements Host, ProcessOwner {
+public class ChildHost implements ProcessOwner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
 
@@ -96,7 +96,7 @@ public class ChildHost implements Host, ProcessOwner {
 
     // ---- any thread
 
-    @Override
+    /** Puts a message into a child's mailbox, or refuses it. */
     public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
         HostedChild child = children.find(envelope.name());
         if (child == null) {
@@ -120,22 +120,23 @@ public class ChildHost implements Host, ProcessOwner {
         return child != null && !child.leaving() && child.record().phase() != Phase.STOPPING;
     }
 
-    @Override
+    public @Nullable HostedChild find(String name) {
+        return children.find(name);
+    }
+
     public int count() {
         return children.view().size();
     }
 
-    @Override
     public ChildCatalog catalog() {
         return children.catalog;
     }
 
-    @Override
     public ColdStart coldStart() {
         return life.coldStart;
     }
 
-    @Override
+    /** Takes the requests that make children leave. */
     public ChildStops stops() {
         return stops;
     }
@@ -145,7 +146,7 @@ public class ChildHost implements Host, ProcessOwner {
         return children.view().stream().allMatch(HostedChild::abandoned);
     }
 
-    @Override
+    /** Looks for stuck children, at most every 5 seconds. Must not run on two threads at the same time. */
     public void lookForStuckChildren() {
         long now = time.millis();
         if (now - stuckLookedForMillis >= StuckChildren.LONG_MILLIS / 6) {
@@ -162,17 +163,17 @@ public class ChildHost implements Host, ProcessOwner {
         return life.abandoned.count();
     }
 
-    @Override
+    /** The records of this node's children, as it knows them. */
     public List<ChildRecord> records() {
         return children.view().stream().map(HostedChild::record).toList();
     }
 
-    @Override
+    /** Runs an action for each child, without copying them into a list. */
     public void eachChild(Consumer<HostedChild> action) {
         children.view().forEach(action);
     }
 
-    @Override
+    /** Describes the children with these names as they are now. */
     public List<LocalChild> snapshot(Set<String> names) {
         return names.stream()
                 .map(children::find)
@@ -183,12 +184,11 @@ public class ChildHost implements Host, ProcessOwner {
 
     // ---- control thread
 
-    @Override
-    public @Nullable HostedChild find(String name) {
-        return children.find(name);
-    }
-
-    @Override
+    /**
+     * Gives a settled child another spec.
+     *
+     * @param target the node for its next instance, if it needs one; null when it cannot or must not run
+     */
     public void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo) {
         life.update(child, wanted, target, replyTo);
     }
@@ -203,7 +203,7 @@ public class ChildHost implements Host, ProcessOwner {
         refusesNew = false;
     }
 
-    @Override
+    /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         if (life.fencing.isOn()) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
@@ -242,7 +242,10 @@ public class ChildHost implements Host, ProcessOwner {
         life.start(child);
     }
 
-    @Override
+    /**
+     * Makes sure that an instance which was assigned to this node does not start here any more. Returns false when a
+     * child with this name is already here.
+     */
     public boolean renounce(ChildRecord record) {
         return children.renounce(record);
     }
@@ -252,12 +255,15 @@ public class ChildHost implements Host, ProcessOwner {
         return children.had(record);
     }
 
-    @Override
+    /**
+     * Whether no child with this name is here. Checked before a record is removed, because a child may have arrived
+     * since that was decided.
+     */
     public boolean hasNothingOf(String name) {
         return find(name) == null;
     }
 
-    @Override
+    /** Whether the instance of this record, which has ended, ran on this node. */
     public boolean hadLast(ChildRecord record) {
         return children.had(record);
     }
@@ -338,7 +344,7 @@ public class ChildHost implements Host, ProcessOwner {
         return child == null ? Map.of() : RunPlanner.reminders(child.writer.plannedSpec());
     }
 
-    @Override
+    /** Completes when this node had its lease at the time of the call. It may never complete. */
     public CompletableFuture<@Nullable Void> confirmation() {
         return parts.node().confirmation();
     }
@@ -367,7 +373,7 @@ public class ChildHost implements Host, ProcessOwner {
         return changed;
     }
 
-    @Override
+    /** Changes the planned runs of a child. */
     public void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise) {
         Runnable changed = () -> {
             dueRuns.setAlarm(child);
@@ -376,7 +382,11 @@ public class ChildHost implements Host, ProcessOwner {
         change(child, record -> record.withSpec(update.apply(record.spec())), changed, otherwise);
     }
 
-    @Override
+    /**
+     * Changes the record of a child after its earlier changes are written, then runs an action.
+     *
+     * @param otherwise runs instead when the change was not written
+     */
     public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
         child.writer.change(update, then, otherwise);
     }

@@ -168,7 +168,7 @@ final class ChildLife {
 
     // ---- it gets another spec
 
-    /** See {@link Host#update}. */
+    /** See {@link ChildHost#update}. */
     void update(HostedChild child, StoredSpec wanted, @Nullable String target, Consumer<NodeReply> replyTo) {
         if (SpecChanges.needsStop(child.record().spec(), wanted)) {
             leave(child, departures.update(child, changeTo(wanted), target), replyTo);

@@ -34,7 +34,7 @@ public record HostParts(
     /** What the host asks of the rest of its node. */
     public interface Node {
 
-        /** See {@link Host#confirmation}. */
+        /** See {@link ChildHost#confirmation}. */
         CompletableFuture<@Nullable Void> confirmation();
 
         /** Completes with a spec if a claimed child needs another one. Null when it can start at once. */

@@ -56,7 +56,7 @@ final class HostedChildren {
         }
     }
 
-    /** See {@link Host#renounce}. Any thread. */
+    /** See {@link ChildHost#renounce}. Any thread. */
     boolean renounce(ChildRecord record) {
         synchronized (pastInstances) {
             if (children.containsKey(record.name())) {

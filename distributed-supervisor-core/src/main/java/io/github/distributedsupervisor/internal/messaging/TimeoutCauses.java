@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.internal.messaging;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
-import io.github.distributedsupervisor.internal.host.Host;
+import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -21,7 +21,7 @@ public final class TimeoutCauses {
     private static final Logger LOG = LoggerFactory.getLogger(TimeoutCauses.class);
     private static final long WARN_MILLIS = 60_000;
 
-    private final Host host;
+    private final ChildHost host;
     private final BooleanSupplier childrenWait;
     private final Supplier<@Nullable String> whyNoHost;
     private final Bottlenecks bottlenecks;
@@ -37,7 +37,7 @@ public final class TimeoutCauses {
      * @param whyNoHost returns null unless the settings let no node run children
      */
     public TimeoutCauses(
-            Host host,
+            ChildHost host,
             int childThreads,
             BooleanSupplier childrenWait,
             Supplier<@Nullable String> whyNoHost,
