@@ -58,7 +58,7 @@ public record CallRules(
                 new ExceptionClasses(loader, packages, Map.of()),
                 codec,
                 SizeLimits.NONE,
-                new OnceRules(Integer.MAX_VALUE, null),
+                new OnceRules(Integer.MAX_VALUE, null, false, () -> null),
                 defaults);
     }
 }

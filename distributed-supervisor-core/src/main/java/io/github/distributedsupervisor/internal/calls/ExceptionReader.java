@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the exception for the caller of a child that threw one. That is a copy of the child's exception if the caller
  * expects it, and a {@link ChildInvocationException} otherwise. Runs user code.
  */
-public final class ExceptionReader {
-
-    private final ExceptionClasses classes;
-    private final MessageCodec codec;
+public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
 
     /** What the child's node says about an exception. */
     public interface Failure {
@@ -36,11 +33,6 @@ public final class ExceptionReader {
 
         @Nullable
         Thrown thrown();
-    }
-
-    public ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
-        this.classes = classes;
-        this.codec = codec;
     }
 
     /**

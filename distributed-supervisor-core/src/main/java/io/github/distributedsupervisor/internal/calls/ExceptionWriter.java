@@ -15,17 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the exception of a child apart for its caller. Runs user code, so it is used on the child's thread only. */
-public final class ExceptionWriter {
-
-    private final ExceptionClasses classes;
-    private final MessageCodec codec;
-    private final SizeLimits limits;
-
-    public ExceptionWriter(ExceptionClasses classes, MessageCodec codec, SizeLimits limits) {
-        this.classes = classes;
-        this.codec = codec;
-        this.limits = limits;
-    }
+public record ExceptionWriter(ExceptionClasses classes, MessageCodec codec, SizeLimits limits) {
 
     /** Returns null for an error, which reaches the caller only as text. */
     public @Nullable Thrown write(Throwable failure) {
@@ -91,11 +81,11 @@ public final class ExceptionWriter {
         Map<String, byte[]> values = new HashMap<>();
         ExceptionForm<?> form = classes.formOf(type.getName());
         if (form != null) {
-            values.put(Thrown.Layer.FORM, encode(describe(form, failure)));
+            values.put(Thrown.Layer.FORM, codec.encode(describe(form, failure)));
         }
         JdkException known = JdkException.of(type);
         if (known != null) {
-            values.put(Thrown.Layer.ARGUMENTS, encode(known.argumentsOf(failure)));
+            values.put(Thrown.Layer.ARGUMENTS, codec.encode(known.argumentsOf(failure)));
             return new Thrown.Layer(type.getName(), values, "");
         }
         for (Field field : ExceptionClasses.fieldsOf(type)) {
@@ -108,7 +98,7 @@ public final class ExceptionWriter {
                 } else { // the class of an enum is known from the field, so it need not be allowed
                     values.put(
                             field.getName(),
-                            encode(
+                            codec.encode(
                                     field.getType().isEnum() && value instanceof Enum<?> constant
                                             ? constant.name()
                                             : value));
@@ -132,9 +122,5 @@ public final class ExceptionWriter {
                 return false;
             }
         });
-    }
-
-    private byte[] encode(@Nullable Object value) {
-        return codec.encode(value);
     }
 }

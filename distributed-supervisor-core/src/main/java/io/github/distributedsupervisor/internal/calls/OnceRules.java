@@ -6,25 +6,14 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the cluster can promise that a call takes effect once, and how much a child may remember for that. */
-public final class OnceRules {
-
-    private final int maxBytes;
-    private final @Nullable String whyUnsafe;
-    private final boolean bindsToCaller;
-    private final Supplier<@Nullable String> earlierNodes;
-
-    OnceRules(int maxBytes, @Nullable String whyUnsafe) {
-        this(maxBytes, whyUnsafe, false, () -> null);
-    }
-
-    private OnceRules(
-            int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller, Supplier<@Nullable String> earlierNodes) {
-        this.earlierNodes = earlierNodes;
-        this.maxBytes = maxBytes;
-        this.whyUnsafe = whyUnsafe;
-        this.bindsToCaller = bindsToCaller;
-    }
+/**
+ * Whether the cluster can promise that a call takes effect once, and how much a child may remember for that.
+ *
+ * @param whyUnsafe null unless the settings break the promise
+ * @param bindsToCaller whether a receipt is given only to the user and tenant that have made it
+ */
+public record OnceRules(
+        int maxBytes, @Nullable String whyUnsafe, boolean bindsToCaller, Supplier<@Nullable String> search) {
 
     public static OnceRules of(int maxBytes, Settings settings, boolean stored) {
         return new OnceRules(
@@ -43,27 +32,13 @@ public final class OnceRules {
                 : "its receipts would be lost with its node. Set distributed-supervisor.store.type=jdbc, or raise backup-count";
     }
 
-    /** Whether a receipt is given only to the user and tenant that have made it. */
-    public boolean bindsToCaller() {
-        return bindsToCaller;
-    }
-
-    public int maxBytes() {
-        return maxBytes;
-    }
-
-    /** Null unless the settings break the promise. */
-    public @Nullable String whyUnsafe() {
-        return whyUnsafe;
-    }
-
     /** Null unless a node could not read receipts. Called before each use of them. */
     public @Nullable String earlierNodes() {
-        return earlierNodes.get();
+        return search.get();
     }
 
-    OnceRules inCluster(Supplier<@Nullable String> search) {
-        return new OnceRules(maxBytes, whyUnsafe, bindsToCaller, search);
+    OnceRules inCluster(Supplier<@Nullable String> newSearch) {
+        return new OnceRules(maxBytes, whyUnsafe, bindsToCaller, newSearch);
     }
 
     /** Refuses what an earlier version cannot handle: a call that takes effect once, or a name with an escaped id. */

@@ -17,15 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Explains to operators where children run, and where they would run if a node were lost. */
-final class Forecasts {
-
-    private final NodeDirectory directory;
-    private final PartitionReplicas replicas;
-
-    Forecasts(NodeDirectory directory, PartitionReplicas replicas) {
-        this.directory = directory;
-        this.replicas = replicas;
-    }
+record Forecasts(NodeDirectory directory, PartitionReplicas replicas) {
 
     /** Why a child runs on its node, and where it would run if a node were lost. */
     PlacementExplanation explain(ChildRecord record) {

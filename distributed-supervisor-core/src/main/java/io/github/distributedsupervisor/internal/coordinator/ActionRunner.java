@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.cluster.TakeoverAuthority;
 import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.ReconcileInput;
@@ -10,56 +9,29 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Carries out the actions that {@code Reconciler} has chosen for this node. */
-public final class ActionRunner {
+public record ActionRunner(
+        NodeContext context,
+        ChildHost host,
+        Checks checks,
+        Coordinator coordinator,
+        Claims claims,
+        RecordRepair repair,
+        PoisonRecords poisonRecords,
+        Assignments assignments,
+        Moves moves) {
 
     private static final Consumer<NodeReply> NOBODY = reply -> {};
 
     private static final long RETRY_MILLIS = 100;
 
-    private final NodeContext context;
-    private final ChildHost host;
-    private final Coordinator coordinator;
-    private final Claims claims;
-    private final RecordRepair repair;
-    private final PoisonRecords poisonRecords;
-    private final Assignments assignments;
-    private final Moves moves;
-    private final Checks checks;
-    private final TakeoverAuthority guard;
-    private final Threads threads;
-
-    /** Who carries out which kind of action. */
-    public record Parts(
-            Coordinator coordinator,
-            Claims claims,
-            RecordRepair repair,
-            PoisonRecords poisonRecords,
-            Assignments assignments,
-            Moves moves) {}
-
-    public ActionRunner(NodeContext context, ChildHost host, Checks checks, Parts parts) {
-        this.context = context;
-        this.host = host;
-        this.checks = checks;
-        this.coordinator = parts.coordinator();
-        this.claims = parts.claims();
-        this.repair = parts.repair();
-        this.poisonRecords = parts.poisonRecords();
-        this.assignments = parts.assignments();
-        this.moves = parts.moves();
-        this.guard = context.takeovers();
-        this.threads = context.threads();
-    }
-
     void run(List<Action> actions, ReconcileInput input) {
-        if (threads.controlHangs()) {
+        if (context.threads().controlHangs()) {
             handOffUnstarted(actions);
             return;
         }
@@ -70,14 +42,18 @@ public final class ActionRunner {
             if (action instanceof Action.Assign assign) {
                 assigns.add(assign);
             } else if (action instanceof Action.RequestRelease request) {
-                threads.control().execute(() -> moves.add(request, view.ready(request.host()), limits));
+                control().execute(() -> moves.add(request, view.ready(request.host()), limits));
             } else {
-                threads.control().execute(() -> run(action));
+                control().execute(() -> run(action));
             }
         }
         if (!assigns.isEmpty()) {
-            threads.control().execute(() -> assignments.add(assigns, view));
+            control().execute(() -> assignments.add(assigns, view));
         }
+    }
+
+    private Executor control() {
+        return context.threads().control();
     }
 
     private void handOffUnstarted(List<Action> actions) {
@@ -90,7 +66,7 @@ public final class ActionRunner {
 
     private void run(Action action) {
         if (action instanceof Action.StartAnew startAnew) {
-            withWhole(startAnew.record(), threads.control(), record -> {
+            withWhole(startAnew.record(), control(), record -> {
                 if (host.find(record.name()) == null) {
                     claims.claim(record, StartReason.FAILOVER, NOBODY);
                 }
@@ -98,31 +74,32 @@ public final class ActionRunner {
         } else if (action instanceof Action.StopObsolete obsolete) {
             repair.stopObsolete(obsolete.name(), obsolete.incarnation());
         } else if (action instanceof Action.ContinueAs merged) {
-            withWhole(merged.record(), threads.control(), repair::continueAs);
+            withWhole(merged.record(), control(), repair::continueAs);
         } else if (action instanceof Action.RewriteRecord rewrite) {
             repair.rewriteRecord(rewrite.name(), rewrite.incarnation());
         } else if (action instanceof Action.HandOff handOff) {
-            withWhole(handOff.record(), threads.control(), repair::handOff);
+            withWhole(handOff.record(), control(), repair::handOff);
         } else if (action instanceof Action.Suspect suspect && maySuspect(suspect.record())) {
             withWhole(
                     suspect.record(),
-                    threads.control(),
+                    control(),
                     record -> poisonRecords.suspect(
                             new Action.Suspect(record, suspect.ranMillis()),
                             () -> checks.names(List.of(record.name()), 0)));
         } else if (action instanceof Action.Quarantine quarantine) {
-            withWhole(quarantine.record(), threads.control(), poisonRecords::quarantine);
+            withWhole(quarantine.record(), control(), poisonRecords::quarantine);
         } else if (action instanceof Action.Wake sleeping) {
             coordinator.wakings.wakeForRun(sleeping.name());
         } else if (action instanceof Action.Remove remove) {
             if (remove.record().hasReceipts(context.time().epochMillis())) {
-                withWhole(remove.record(), threads.control(), claims::remove);
+                withWhole(remove.record(), control(), claims::remove);
             } else {
                 claims.remove(remove.record());
             }
         } else if (action instanceof Action.Forget forget
-                && guard.mayForget(
-                        forget.record().incarnation(), forget.record().changedAt())) {
+                && context.takeovers()
+                        .mayForget(
+                                forget.record().incarnation(), forget.record().changedAt())) {
             context.upkeep().purge(forget.record());
         }
     }

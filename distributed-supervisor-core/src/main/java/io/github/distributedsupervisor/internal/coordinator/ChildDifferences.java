@@ -15,17 +15,9 @@ import java.util.Set;
  * Finds the differences between the children of this node and those that a coordinator expects. Any thread; sends no
  * requests.
  */
-public final class ChildDifferences {
+public record ChildDifferences(ChildHost host, NodeDirectory directory) {
 
     static final int MOST = 1_000;
-
-    private final ChildHost host;
-    private final NodeDirectory directory;
-
-    public ChildDifferences(ChildHost host, NodeDirectory directory) {
-        this.host = host;
-        this.directory = directory;
-    }
 
     /**
      * Returns the differences, at most 1,000.

@@ -20,13 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes records for a request, then continues on the control thread. If this fails, the request is answered
  * with RETRY. If the record is unreadable, the answer contains the reason.
  */
-public final class CoordinatedRecords {
-
-    private final NodeContext context;
-
-    public CoordinatedRecords(NodeContext context) {
-        this.context = context;
-    }
+public record CoordinatedRecords(NodeContext context) {
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
         BooleanSupplier trusted = context.takeovers().beginRead(context.directory()::members);

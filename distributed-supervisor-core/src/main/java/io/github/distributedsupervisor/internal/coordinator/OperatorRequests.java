@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
@@ -26,21 +25,8 @@ import org.jspecify.annotations.Nullable;
  * to the host, because only the host may release its children. A new node or a changed schedule is saved in the record
  * first, so that it is not lost when the host dies. Control thread only.
  */
-public final class OperatorRequests {
-
-    private final NodeContext context;
-    private final ChildHost host;
-    private final CoordinatedRecords records;
-    private final Coordinator coordinator;
-    private final NodeDirectory directory;
-
-    public OperatorRequests(NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
-        this.context = context;
-        this.host = host;
-        this.records = records;
-        this.coordinator = coordinator;
-        this.directory = context.directory();
-    }
+public record OperatorRequests(
+        NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
 
     /** Handles a request. Answers NONE when there is no such child, or when the request cannot be applied to it. */
     void handle(ChildRequest.Forwarded request, Consumer<NodeReply> replyTo) {
@@ -55,7 +41,8 @@ public final class OperatorRequests {
                 replyTo.accept(NodeReply.NONE);
             } else if (node == null || waitsForAnotherNode(record, node)) {
                 nowhere(request, record, replyTo);
-            } else if (node.equals(directory.self()) || !directory.view().alive(node)) {
+            } else if (node.equals(context.directory().self())
+                    || !context.directory().view().alive(node)) {
                 replyTo.accept(NodeReply.RETRY); // the child is about to start, here or on another node
             } else {
                 context.peers().ask(node, request, replyTo);
@@ -68,9 +55,9 @@ public final class OperatorRequests {
      * until a quorum agrees, because the child may still run on the other side of a split.
      */
     private boolean waitsForAnotherNode(ChildRecord record, String node) {
-        Set<String> members = directory.members();
+        Set<String> members = context.directory().members();
         return !members.contains(node)
-                && directory.view().placementOf(record.spec()) == null
+                && context.directory().view().placementOf(record.spec()) == null
                 && context.takeovers().isClear(members);
     }
 
@@ -108,7 +95,7 @@ public final class OperatorRequests {
             replyTo.accept(refusal);
             return;
         }
-        ClusterView view = directory.view();
+        ClusterView view = context.directory().view();
         StoredSpec next = merged(request, child.record());
         boolean stays = !next.notes().suspended()
                 && next.pin() == null
@@ -140,7 +127,7 @@ public final class OperatorRequests {
         }
         String type = request.spec().type();
         return type.equals(record.spec().type())
-                        || !directory.view().nodesFor(type).isEmpty()
+                        || !context.directory().view().nodesFor(type).isEmpty()
                 ? null
                 : NodeReply.declined("no node that accepts children knows the type '" + type + "'");
     }
@@ -171,7 +158,13 @@ public final class OperatorRequests {
         } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            host.stops().release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
+            host.stops()
+                    .release(
+                            child.name,
+                            child.record().incarnation(),
+                            context.directory().self(),
+                            true,
+                            replyTo);
         }
     }
 
@@ -183,7 +176,7 @@ public final class OperatorRequests {
             return;
         }
         pin(child, pin, replyTo, () -> {
-            if (target.equals(directory.self())) {
+            if (target.equals(context.directory().self())) {
                 replyTo.accept(NodeReply.ok(child.record().incarnation()));
             } else {
                 host.stops().release(child.name, 0, target, false, replyTo);
@@ -198,7 +191,7 @@ public final class OperatorRequests {
     private void nowhere(ChildRequest.Forwarded request, ChildRecord record, Consumer<NodeReply> replyTo) {
         if (request instanceof ChildRequest.Restart) {
             String target = record.target();
-            boolean restarting = target != null && directory.view().alive(target);
+            boolean restarting = target != null && context.directory().view().alive(target);
             replyTo.accept(restarting ? NodeReply.ok(record.incarnation()) : NodeReply.NONE);
         } else if (request instanceof ChildRequest.Move move) {
             NodePin pin = pinTo(move.target(), record);
@@ -228,12 +221,15 @@ public final class OperatorRequests {
      * now.
      */
     private @Nullable NodePin pinTo(String target, ChildRecord record) {
-        List<SupervisorNode> nodes = directory.nodes();
+        List<SupervisorNode> nodes = context.directory().nodes();
         NodePin present = record.spec().pin();
         boolean required = present != null && present.required();
         return nodes.stream()
                 .filter(node -> node.id().equals(target))
-                .filter(node -> directory.view().nodesFor(record.spec().type()).contains(node.id()))
+                .filter(node -> context.directory()
+                        .view()
+                        .nodesFor(record.spec().type())
+                        .contains(node.id()))
                 .findFirst()
                 .map(node -> new NodePin(NodeNames.lasting(nodes, node), required))
                 .orElse(null);

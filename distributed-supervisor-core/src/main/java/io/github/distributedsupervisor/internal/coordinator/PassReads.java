@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
-import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
@@ -11,24 +10,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Reads the records for the passes of the {@link ReconcileLoop}. Only on the thread of the loop. */
-final class PassReads {
+/**
+ * Reads the records for the passes of the {@link ReconcileLoop}. Only on the thread of the loop.
+ *
+ * @param thread the thread of the loop
+ * @param step continues the pass after a read, and ends it if the read has failed
+ */
+record PassReads(Executor readers, Timer thread, Consumer<Runnable> step) {
 
     static final long READ_MILLIS = 2_000;
-
-    private final Executor readers;
-    private final Timer thread;
-    private final Consumer<Runnable> step;
-
-    /**
-     * @param thread the thread of the loop
-     * @param step continues the pass after a read, and ends it if the read has failed
-     */
-    PassReads(NodeContext context, Timer thread, Consumer<Runnable> step) {
-        this.readers = context.threads().readers();
-        this.thread = thread;
-        this.step = step;
-    }
 
     /**
      * Reads records on another thread, with a time limit. When a member dies, its answer may never come, and Hazelcast

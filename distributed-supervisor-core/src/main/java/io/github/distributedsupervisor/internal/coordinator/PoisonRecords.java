@@ -13,25 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves which children may have killed their nodes, and puts poison children into quarantine. */
-public final class PoisonRecords {
+/**
+ * Saves which children may have killed their nodes, and puts poison children into quarantine.
+ *
+ * @param nameOf returns the name of a lost node for its id
+ */
+public record PoisonRecords(RecordClaims records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PoisonRecords.class);
     /** The type of failures that are due to the loss of a node. */
     static final String NODE_LOST = "node lost";
-
-    private final RecordClaims records;
-    private final ChildEvents events;
-    private final UnaryOperator<String> nameOf;
-    private final Time time;
-
-    /** @param nameOf returns the name of a lost node for its id */
-    public PoisonRecords(RecordClaims records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
-        this.records = records;
-        this.events = events;
-        this.nameOf = nameOf;
-        this.time = time;
-    }
 
     /**
      * Saves that a child may have killed its node.

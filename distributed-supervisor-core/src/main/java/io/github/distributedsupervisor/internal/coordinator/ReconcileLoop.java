@@ -103,7 +103,7 @@ public final class ReconcileLoop {
                 Reconciler.OVERDUE_MILLIS,
                 context.saves().isStored() ? OVERDUE_STORED_MILLIS : Reconciler.OVERDUE_MILLIS);
         this.thread = context.threads().ownThread("reconcile");
-        this.reads = new PassReads(context, thread, this::step);
+        this.reads = new PassReads(context.threads().readers(), thread, this::step);
     }
 
     /** Gets the records that a pass has read, on the thread of the loop. */

@@ -24,13 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Converts records into the types of the public API. */
-public final class ChildDescriptions {
-
-    private final NodeDirectory directory;
-
-    public ChildDescriptions(NodeDirectory directory) {
-        this.directory = directory;
-    }
+public record ChildDescriptions(NodeDirectory directory) {
 
     /** Describes children by name. Leaves out those that were removed. */
     public Map<String, ChildInfo> describeAll(List<ChildRecord> records) {

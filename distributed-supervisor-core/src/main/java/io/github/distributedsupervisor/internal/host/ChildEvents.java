@@ -13,13 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tells listeners what happens to children. The methods do not block. Any thread. */
-public final class ChildEvents {
-
-    private final EventDispatcher dispatcher;
-
-    ChildEvents(EventDispatcher dispatcher) {
-        this.dispatcher = dispatcher;
-    }
+public record ChildEvents(EventDispatcher dispatcher) {
 
     void started(HostedChild child, StartReason reason) {
         tell(child, 0, (listener, id, type) -> listener.childStarted(id, type, reason));

@@ -9,19 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the log and the listeners that a child has stopped without its state, and which setting prevents that. */
-final class LostStates {
+record LostStates(ChildEvents events) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LostStates.class);
 
     private static final String OWN_LIMIT =
             "the shutdown of its spec (ChildSpec.shutdown, or shutdown-timeout of a declared child)";
     private static final String DRAIN_LIMIT = "distributed-supervisor.drain-timeout";
-
-    private final ChildEvents events;
-
-    LostStates(ChildEvents events) {
-        this.events = events;
-    }
 
     /**
      * Reports a stop that should have captured a state.

@@ -423,8 +423,12 @@ public final class SupervisorAssembly {
                 context,
                 host,
                 checks,
-                new ActionRunner.Parts(
-                        coordinator, claims, host.newRecordRepair(context), poisonRecords, assignments, moves));
+                coordinator,
+                claims,
+                host.newRecordRepair(context),
+                poisonRecords,
+                assignments,
+                moves);
         ReconcileLoop.RecordListener readers = (compared, coordinated, hosted) -> {
             conversion.ifPresent(each -> each.see(compared, coordinated, hosted));
             declarations.see(
