@@ -212,7 +212,20 @@ class OperationsOnChangingClusterTest {
         }
 
         Announcement announcement(String settings) {
-            return new Announcement(id, "silent", NodeState.READY, 0, settings, 1, Electorate.NONE, null, 0);
+            return new Announcement(
+                    id,
+                    "silent",
+                    NodeState.READY,
+                    0,
+                    settings,
+                    1,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    null,
+                    false,
+                    "");
         }
     }
 

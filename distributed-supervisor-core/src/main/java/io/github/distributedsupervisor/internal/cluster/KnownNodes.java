@@ -304,8 +304,9 @@ final class KnownNodes {
     }
 
     private static Announcement nothingSaidBy(Member member) {
+        String id = idOf(member);
         String name = NodeIdentity.addressOf(member);
-        return new Announcement(idOf(member), name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0);
+        return new Announcement(id, name, NodeState.ABSENT, 0, "", 0, Electorate.NONE, null, 0, 0, null, false, "");
     }
 
     private static String idOf(Member member) {

@@ -37,19 +37,6 @@ public record Standing(
         READY
     }
 
-    /** Of a node that keeps all records in memory. */
-    public Standing(
-            String id,
-            Group row,
-            @Nullable Set<String> proposal,
-            boolean asks,
-            boolean takesChildren,
-            boolean hasBeaten,
-            long leaseMillis,
-            long toleranceMillis) {
-        this(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, Rows.UNWANTED);
-    }
-
     public Standing with(Rows newRows) {
         return new Standing(id, row, proposal, asks, takesChildren, hasBeaten, leaseMillis, toleranceMillis, newRows);
     }

@@ -42,64 +42,8 @@ public record Announcement(
     /** The newest format of values that this version reads. */
     public static final int FORMAT = ValueFormat.NEWEST;
 
-    /** Without a bottleneck. */
-    public Announcement(
-            String node,
-            String name,
-            NodeState state,
-            int children,
-            String settings,
-            long version,
-            Electorate electorate,
-            @Nullable Set<String> types,
-            long time,
-            int format,
-            @Nullable Standing standing,
-            boolean readsBatches) {
-        this(
-                node,
-                name,
-                state,
-                children,
-                settings,
-                version,
-                electorate,
-                types,
-                time,
-                format,
-                standing,
-                readsBatches,
-                "");
-    }
-
-    /** Without a standing and without batches. */
-    public Announcement(
-            String node,
-            String name,
-            NodeState state,
-            int children,
-            String settings,
-            long version,
-            Electorate electorate,
-            @Nullable Set<String> types,
-            long time) {
-        this(node, name, state, children, settings, version, electorate, types, time, FORMAT, null, false);
-    }
-
     /** A shorter copy for a receiver that knows the electorate already. It changes nothing in that of the receiver. */
     public Announcement withoutElectorate() {
-        return with(Electorate.NONE, standing, bottleneck);
-    }
-
-    public Announcement with(Standing newStanding) {
-        return with(electorate, newStanding, bottleneck);
-    }
-
-    public Announcement withBottleneck(String newBottleneck) {
-        return with(electorate, standing, newBottleneck);
-    }
-
-    private Announcement with(Electorate newElectorate, @Nullable Standing newStanding, String newBottleneck) {
         return new Announcement(
                 node,
                 name,
@@ -107,12 +51,12 @@ public record Announcement(
                 children,
                 settings,
                 version,
-                newElectorate,
+                Electorate.NONE,
                 types,
                 time,
                 format,
-                newStanding,
+                standing,
                 readsBatches,
-                newBottleneck);
+                bottleneck);
     }
 }

@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -93,18 +92,12 @@ final class ChangeEntriesOperation extends MultipleEntryOperation {
 
         @Override
         public void writeData(ObjectDataOutput out) throws IOException {
-            out.writeInt(processors.size());
-            for (Map.Entry<String, EntryProcessor<String, ?, ?>> each : processors.entrySet()) {
-                out.writeString(each.getKey());
-                out.writeObject(each.getValue());
-            }
+            WireFormat.writeMap(out, processors, (processor, to) -> to.writeObject(processor));
         }
 
         @Override
         public void readData(ObjectDataInput in) throws IOException {
-            for (int left = in.readInt(); left > 0; left--) {
-                processors.put(Objects.requireNonNull(in.readString()), in.readObject());
-            }
+            processors.putAll(WireFormat.readMap(in, ObjectDataInput::readObject));
         }
     }
 }

@@ -7,8 +7,8 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +83,8 @@ final class DeliverOperation extends SupervisorOperation {
         NodeIds.write(e.sender(), out);
         out.writeLong(e.session());
         out.writeLong(e.sequence());
-        out.writeInt(e.callers().size());
-        for (String caller : e.callers()) {
-            out.writeString(caller);
-        }
-        WireFormat.writeHeaders(out, e.headers());
+        WireFormat.writeList(out, e.callers(), (caller, to) -> to.writeString(caller));
+        WireFormat.writeMap(out, e.headers(), (header, to) -> to.writeString(header));
     }
 
     @Override
@@ -97,27 +94,15 @@ final class DeliverOperation extends SupervisorOperation {
     }
 
     private static Envelope readEnvelope(ObjectDataInput in) throws IOException {
-        String name = Objects.requireNonNull(in.readString());
+        String name = WireFormat.readText(in);
         Envelope.Kind kind = Envelope.Kind.values()[in.readByte()];
-        byte[] bytes = Objects.requireNonNull(in.readByteArray());
+        Payload payload = Payload.ofBytes(WireFormat.readBytes(in));
         long remainingMillis = in.readLong();
         String sender = NodeIds.read(in);
         long session = in.readLong();
         long sequence = in.readLong();
-        int count = in.readInt();
-        List<String> callers = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            callers.add(Objects.requireNonNull(in.readString()));
-        }
-        return new Envelope(
-                name,
-                kind,
-                Payload.ofBytes(bytes),
-                remainingMillis,
-                callers,
-                sender,
-                session,
-                sequence,
-                WireFormat.readHeaders(in));
+        List<String> callers = WireFormat.readList(in, WireFormat::readText);
+        Map<String, String> headers = WireFormat.readMap(in, WireFormat::readText);
+        return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, headers);
     }
 }

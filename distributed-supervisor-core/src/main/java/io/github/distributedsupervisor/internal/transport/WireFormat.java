@@ -12,7 +12,10 @@ import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,38 +31,53 @@ final class WireFormat {
 
     private WireFormat() {}
 
-    static void writeNumbers(ObjectDataOutput out, Map<String, Long> numbers) throws IOException {
-        out.writeInt(numbers.size());
-        for (Map.Entry<String, Long> each : numbers.entrySet()) {
-            out.writeString(each.getKey());
-            out.writeLong(each.getValue());
+    static String readText(ObjectDataInput in) throws IOException {
+        return Objects.requireNonNull(in.readString());
+    }
+
+    static byte[] readBytes(ObjectDataInput in) throws IOException {
+        return Objects.requireNonNull(in.readByteArray());
+    }
+
+    /** Writes the number of values, and then each of them. */
+    static <T> void writeList(ObjectDataOutput out, Collection<T> values, Writer<T> writer) throws IOException {
+        out.writeInt(values.size());
+        for (T value : values) {
+            writer.write(value, out);
         }
+    }
+
+    static <T> List<T> readList(ObjectDataInput in, Reader<T> reader) throws IOException {
+        List<T> values = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            values.add(reader.read(in));
+        }
+        return values;
+    }
+
+    /** Writes the number of entries, and then each key with its value. */
+    static <T> void writeMap(ObjectDataOutput out, Map<String, T> values, Writer<T> writer) throws IOException {
+        out.writeInt(values.size());
+        for (Map.Entry<String, T> each : values.entrySet()) {
+            out.writeString(each.getKey());
+            writer.write(each.getValue(), out);
+        }
+    }
+
+    static <T> Map<String, T> readMap(ObjectDataInput in, Reader<T> reader) throws IOException {
+        Map<String, T> values = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            values.put(readText(in), reader.read(in));
+        }
+        return values;
+    }
+
+    static void writeNumbers(ObjectDataOutput out, Map<String, Long> numbers) throws IOException {
+        writeMap(out, numbers, (number, to) -> to.writeLong(number));
     }
 
     static Map<String, Long> readNumbers(ObjectDataInput in) throws IOException {
-        int count = in.readInt();
-        Map<String, Long> numbers = new HashMap<>();
-        for (int i = 0; i < count; i++) {
-            numbers.put(Objects.requireNonNull(in.readString()), in.readLong());
-        }
-        return numbers;
-    }
-
-    static void writeHeaders(ObjectDataOutput out, Map<String, String> headers) throws IOException {
-        out.writeInt(headers.size());
-        for (Map.Entry<String, String> each : headers.entrySet()) {
-            out.writeString(each.getKey());
-            out.writeString(each.getValue());
-        }
-    }
-
-    static Map<String, String> readHeaders(ObjectDataInput in) throws IOException {
-        int count = in.readInt();
-        Map<String, String> headers = new HashMap<>();
-        for (int i = 0; i < count; i++) {
-            headers.put(Objects.requireNonNull(in.readString()), Objects.requireNonNull(in.readString()));
-        }
-        return headers;
+        return readMap(in, ObjectDataInput::readLong);
     }
 
     /** Writes a value. */
@@ -106,17 +124,11 @@ final class WireFormat {
     }
 
     static Listing readListing(ObjectDataInput in) throws IOException {
-        String prefix = Objects.requireNonNull(in.readString());
-        String contains = Objects.requireNonNull(in.readString());
-        byte status = in.readByte();
-        return new Listing(
-                prefix,
-                contains,
-                status < 0 ? null : ChildStatus.values()[status],
-                in.readString(),
-                in.readBoolean(),
-                in.readInt(),
-                Objects.requireNonNull(in.readString()));
+        String prefix = readText(in);
+        String contains = readText(in);
+        byte ordinal = in.readByte();
+        ChildStatus status = ordinal < 0 ? null : ChildStatus.values()[ordinal];
+        return new Listing(prefix, contains, status, in.readString(), in.readBoolean(), in.readInt(), readText(in));
     }
 
     static void writeAnnouncement(Announcement announcement, ObjectDataOutput out) throws IOException {
@@ -171,24 +183,21 @@ final class WireFormat {
 
     /** When more fields follow, an empty id takes the place of a missing standing. */
     private static @Nullable Standing readStanding(ObjectDataInput in) throws IOException {
-        String id = Objects.requireNonNull(in.readString());
-        return id.isEmpty()
-                ? null
-                : new Standing(
-                        id,
-                        Group.of(
-                                in.readLong(),
-                                in.readLong(),
-                                Objects.requireNonNull(in.readString()),
-                                in.readLong(),
-                                in.readLong(),
-                                in.readLong()),
-                        setOf(in.readStringArray()),
-                        in.readBoolean(),
-                        in.readBoolean(),
-                        in.readBoolean(),
-                        in.readLong(),
-                        in.readLong());
+        String id = readText(in);
+        if (id.isEmpty()) {
+            return null;
+        }
+        Group row = Group.of(in.readLong(), in.readLong(), readText(in), in.readLong(), in.readLong(), in.readLong());
+        return new Standing(
+                id,
+                row,
+                setOf(in.readStringArray()),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readBoolean(),
+                in.readLong(),
+                in.readLong(),
+                Standing.Rows.UNWANTED);
     }
 
     private static @Nullable Set<String> setOf(String @Nullable [] values) {
@@ -203,25 +212,35 @@ final class WireFormat {
     }
 
     private static Announcement readAnnouncement(BufferObjectDataInput in, int end) throws IOException {
-        Announcement read = new Announcement(
-                Objects.requireNonNull(in.readString()),
-                Objects.requireNonNull(in.readString()),
-                NodeState.values()[in.readByte()],
-                in.readInt(),
-                Objects.requireNonNull(in.readString()),
-                in.readLong(),
-                new Electorate(in.readInt(), readNumbers(in)),
-                setOf(in.readStringArray()),
-                in.readLong(),
-                in.position() < end ? in.readInt() : 0,
-                in.position() < end ? readStanding(in) : null,
-                in.position() < end && in.readBoolean());
-        Standing standing = read.standing();
+        String node = readText(in);
+        String name = readText(in);
+        NodeState state = NodeState.values()[in.readByte()];
+        int children = in.readInt();
+        String settings = readText(in);
+        long version = in.readLong();
+        Electorate electorate = new Electorate(in.readInt(), readNumbers(in));
+        Set<String> types = setOf(in.readStringArray());
+        long time = in.readLong();
+        int format = in.position() < end ? in.readInt() : 0;
+        Standing standing = in.position() < end ? readStanding(in) : null;
+        boolean batches = in.position() < end && in.readBoolean();
         if (standing != null && in.position() < end) {
-            read = read.with(standing.with(Standing.Rows.values()[in.readByte()]));
+            standing = standing.with(Standing.Rows.values()[in.readByte()]);
         }
-        return in.position() < end && in.readByte() == BOTTLENECK
-                ? read.withBottleneck(Objects.requireNonNull(in.readString()))
-                : read;
+        String bottleneck = in.position() < end && in.readByte() == BOTTLENECK ? readText(in) : "";
+        return new Announcement(
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                electorate,
+                types,
+                time,
+                format,
+                standing,
+                batches,
+                bottleneck);
     }
 }

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +29,8 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
     @Override
     public void writeData(ObjectDataOutput out) throws IOException {
         writeReply(reply(), out);
-        out.writeInt(reply().answers().size());
-        for (NodeReply answer : reply().answers()) {
-            WireFormat.writeNested(out, answer, WireNodeReply::writeReply);
-        }
+        WireFormat.writeList(
+                out, reply().answers(), (each, to) -> WireFormat.writeNested(to, each, WireNodeReply::writeReply));
     }
 
     private static void writeReply(NodeReply r, ObjectDataOutput out) throws IOException {
@@ -57,11 +54,8 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
     }
 
     private static List<NodeReply> readAnswers(ObjectDataInput in) throws IOException {
-        List<NodeReply> answers = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            answers.add(Objects.requireNonNull(WireFormat.readNested(in, WireNodeReply::readReply)));
-        }
-        return answers;
+        return WireFormat.readList(
+                in, from -> Objects.requireNonNull(WireFormat.readNested(from, WireNodeReply::readReply)));
     }
 
     private static NodeReply readReply(ObjectDataInput in) throws IOException {

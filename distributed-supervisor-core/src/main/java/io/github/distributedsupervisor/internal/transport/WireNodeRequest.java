@@ -16,7 +16,6 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.records.SpecFormat;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,10 +229,7 @@ final class WireNodeRequest {
         WireFormat.writeNumbers(out, numbers);
         WireFormat.writeNested(out, announcement, WireFormat::writeAnnouncement);
         WireFormat.writeNested(out, listing, WireFormat::writeListing);
-        out.writeInt(states.size());
-        for (byte[] state : states) {
-            out.writeByteArray(state);
-        }
+        WireFormat.writeList(out, states, (state, to) -> to.writeByteArray(state));
         out.writeInt(starts.size());
         for (ChildRequest.Start start : starts) {
             WireFormat.writeNested(out, start.spec(), SpecFormat::write);
@@ -251,24 +247,13 @@ final class WireNodeRequest {
         numbers = WireFormat.readNumbers(in);
         announcement = WireFormat.readNestedAnnouncement(in);
         listing = WireFormat.readNested(in, WireFormat::readListing);
-        states = readStates(in);
-        starts = kind == Kind.START_MANY ? readStarts(in) : List.of(); // an older version ends before them
+        states = WireFormat.readList(in, WireFormat::readBytes);
+        // an older version ends before the starts
+        starts = kind == Kind.START_MANY ? WireFormat.readList(in, WireNodeRequest::readStart) : List.of();
     }
 
-    private static List<byte[]> readStates(ObjectDataInput in) throws IOException {
-        List<byte[]> read = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            read.add(requireNonNull(in.readByteArray()));
-        }
-        return read;
-    }
-
-    private static List<ChildRequest.Start> readStarts(ObjectDataInput in) throws IOException {
-        List<ChildRequest.Start> read = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            StoredSpec child = requireNonNull(WireFormat.readNested(in, SpecFormat::read));
-            read.add(new ChildRequest.Start(child, UUID.fromString(requireNonNull(in.readString()))));
-        }
-        return read;
+    private static ChildRequest.Start readStart(ObjectDataInput in) throws IOException {
+        StoredSpec child = requireNonNull(WireFormat.readNested(in, SpecFormat::read));
+        return new ChildRequest.Start(child, UUID.fromString(WireFormat.readText(in)));
     }
 }

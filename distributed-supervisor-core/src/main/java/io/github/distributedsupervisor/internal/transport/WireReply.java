@@ -9,10 +9,7 @@ import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -90,26 +87,25 @@ final class WireReply implements RegistrySerialization.Numbered {
         byte kind = in.readByte();
         return switch (kind) {
             case ACCEPTED -> Reply.Accepted.INSTANCE;
-            case ANSWER -> new Reply.Answer(Payload.ofBytes(Objects.requireNonNull(in.readByteArray())));
+            case ANSWER -> new Reply.Answer(Payload.ofBytes(WireFormat.readBytes(in)));
             case FAILED -> readFailed(in);
-            case INVALID -> new Reply.Invalid(text(in));
+            case INVALID -> new Reply.Invalid(WireFormat.readText(in));
             case REFUSED -> new Reply.Refused(Reply.Reason.values()[in.readByte()], in.readString());
-            case LOST -> new Reply.Lost(text(in));
+            case LOST -> new Reply.Lost(WireFormat.readText(in));
             case TOO_LARGE -> new Reply.TooLarge(in.readLong(), in.readLong());
             default -> throw new IOException("unknown kind of reply " + kind);
         };
     }
 
     private static Reply readFailed(ObjectDataInput in) throws IOException {
-        String type = text(in);
-        String message = text(in);
-        String stack = text(in);
+        String type = WireFormat.readText(in);
+        String message = WireFormat.readText(in);
+        String stack = WireFormat.readText(in);
         boolean crashed = in.readBoolean();
         if (((InputStream) in).available() == 0) { // from a node of the first release
             return new Reply.Failed(type, message, stack, crashed, false, null);
         }
-        return new Reply.Failed(
-                type, message, stack, crashed, in.readBoolean(), WireFormat.readNested(in, WireReply::readThrown));
+        return new Reply.Failed(type, message, stack, crashed, in.readBoolean(), readThrown(in, 1));
     }
 
     private static void writeThrown(Thrown thrown, ObjectDataOutput out) throws IOException {
@@ -117,44 +113,27 @@ final class WireReply implements RegistrySerialization.Numbered {
         for (Thrown.Layer layer : thrown.layers()) {
             out.writeString(layer.type());
             out.writeString(layer.problem());
-            out.writeInt(layer.values().size());
-            for (Map.Entry<String, byte[]> value : layer.values().entrySet()) {
-                out.writeString(value.getKey());
-                out.writeByteArray(value.getValue());
-            }
+            WireFormat.writeMap(out, layer.values(), (value, to) -> to.writeByteArray(value));
         }
         out.writeString(thrown.message());
         out.writeString(thrown.innerMessage());
         WireFormat.writeNested(out, thrown.cause(), WireReply::writeThrown);
     }
 
-    private static Thrown readThrown(ObjectDataInput in) throws IOException {
-        return readThrown(in, 1);
-    }
-
-    private static Thrown readThrown(ObjectDataInput in, int depth) throws IOException {
-        if (depth > Thrown.DEEPEST) {
-            throw new IOException("an exception has too many causes");
-        }
-        List<Thrown.Layer> layers = new ArrayList<>();
-        for (int count = in.readInt(); count > 0; count--) {
-            String type = Objects.requireNonNull(in.readString());
-            String problem = Objects.requireNonNull(in.readString());
-            Map<String, byte[]> values = new HashMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                values.put(Objects.requireNonNull(in.readString()), Objects.requireNonNull(in.readByteArray()));
+    private static @Nullable Thrown readThrown(ObjectDataInput outer, int depth) throws IOException {
+        return WireFormat.readNested(outer, in -> {
+            if (depth > Thrown.DEEPEST) {
+                throw new IOException("an exception has too many causes");
             }
-            layers.add(new Thrown.Layer(type, values, problem));
-        }
-        return new Thrown(
-                layers,
-                in.readString(),
-                in.readString(),
-                WireFormat.readNested(in, cause -> readThrown(cause, depth + 1)));
+            List<Thrown.Layer> layers = WireFormat.readList(in, WireReply::readLayer);
+            return new Thrown(layers, in.readString(), in.readString(), readThrown(in, depth + 1));
+        });
     }
 
-    private static String text(ObjectDataInput in) throws IOException {
-        return Objects.requireNonNull(in.readString());
+    private static Thrown.Layer readLayer(ObjectDataInput in) throws IOException {
+        String type = WireFormat.readText(in);
+        String problem = WireFormat.readText(in);
+        return new Thrown.Layer(type, WireFormat.readMap(in, WireFormat::readBytes), problem);
     }
 
     @Override

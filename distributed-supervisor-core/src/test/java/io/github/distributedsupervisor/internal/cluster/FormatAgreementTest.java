@@ -15,7 +15,7 @@ class FormatAgreementTest {
     private final FormatAgreement agreement = new FormatAgreement();
 
     private static Announcement node(NodeState state, int format, String settings) {
-        return new Announcement("id", "name", state, 0, settings, 1, Electorate.NONE, null, 0, format, null, false);
+        return new Announcement("id", "name", state, 0, settings, 1, Electorate.NONE, null, 0, format, null, false, "");
     }
 
     @Test

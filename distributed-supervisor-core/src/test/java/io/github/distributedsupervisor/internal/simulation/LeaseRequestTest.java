@@ -35,7 +35,19 @@ class LeaseRequestTest {
         node.transport()
                 .asked(
                         new MembershipRequest.AskLease(new Announcement(
-                                silent.id(), silent.process(), NodeState.READY, 0, "", 1, Electorate.NONE, null, 0)),
+                                silent.id(),
+                                silent.process(),
+                                NodeState.READY,
+                                0,
+                                "",
+                                1,
+                                Electorate.NONE,
+                                null,
+                                0,
+                                Announcement.FORMAT,
+                                null,
+                                false,
+                                "")),
                         reply -> {});
         simulation.runUntil(simulation.now() + Simulation.LEASE.toMillis());
 

@@ -150,7 +150,8 @@ class OtherVersionsTest {
                     0,
                     Announcement.FORMAT,
                     null,
-                    reads);
+                    reads,
+                    "");
             WireNodeReply reply = received(
                     MessagingSerializerHook.NODE_REPLY,
                     new WireNodeReply(NodeReply.announced(announcement))::writeData);
@@ -255,11 +256,37 @@ class OtherVersionsTest {
     /** An earlier version reads the fields before it, and skips the rest. */
     @Test
     void bottleneckOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
-        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7);
+        Standing standing =
+                new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, Standing.Rows.UNWANTED);
         for (Standing each : Arrays.asList(null, standing, standing.with(Standing.Rows.READY))) {
             Announcement plain = new Announcement(
-                    "id", "name", NodeState.READY, 3, "", 7, Electorate.NONE, null, 0, Announcement.FORMAT, each, true);
-            Announcement announcement = plain.withBottleneck("the pool");
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    each,
+                    true,
+                    "");
+            Announcement announcement = new Announcement(
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    each,
+                    true,
+                    "the pool");
 
             assertThat(bytesOf(announcement)).startsWith(bytesOf(plain));
             WireNodeReply reply = received(
@@ -289,7 +316,8 @@ class OtherVersionsTest {
                 0,
                 Announcement.FORMAT,
                 null,
-                true);
+                true,
+                "");
         WireNodeReply reply = received(MessagingSerializerHook.NODE_REPLY, out -> {
             out.writeByte(NodeReply.Status.OK.ordinal());
             out.writeLong(5);
