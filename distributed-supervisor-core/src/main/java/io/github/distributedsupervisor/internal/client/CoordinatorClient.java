@@ -2,14 +2,15 @@ package io.github.distributedsupervisor.internal.client;
 
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
-import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import java.time.Duration;
 import java.util.Set;
@@ -35,7 +36,7 @@ public final class CoordinatorClient {
 
     private final NodeDirectory directory;
     private final Transport transport;
-    private final Threads threads;
+    private final Timer timer;
     private final TimeoutCauses causes;
     private final BiConsumer<NodeRequest, Consumer<NodeReply>> local;
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
@@ -48,15 +49,11 @@ public final class CoordinatorClient {
 
     /** @param local answers the requests that this node sends to itself */
     public CoordinatorClient(
-            NodeDirectory directory,
-            Transport transport,
-            Threads threads,
-            BiConsumer<NodeRequest, Consumer<NodeReply>> local,
-            TimeoutCauses causes) {
+            NodeContext context, BiConsumer<NodeRequest, Consumer<NodeReply>> local, TimeoutCauses causes) {
         this.causes = causes;
-        this.directory = directory;
-        this.transport = transport;
-        this.threads = threads;
+        this.directory = context.directory();
+        this.transport = context.transport();
+        this.timer = context.threads().timer();
         this.local = local;
     }
 
@@ -69,7 +66,7 @@ public final class CoordinatorClient {
     <R extends ChildRequest.Named> CompletableFuture<NodeReply> ask(R request, Duration timeout, Sender<R> remote) {
         CompletableFuture<NodeReply> result = untilClosed(new CompletableFuture<>());
         if (!result.isDone()) {
-            attemptSafely(remote, request, Time.SYSTEM.millis() + timeout.toMillis(), FIRST_PAUSE_MILLIS, result);
+            new Asking<>(request, Time.SYSTEM.millis() + timeout.toMillis(), result).attempt(remote);
         }
         return result;
     }
@@ -95,38 +92,60 @@ public final class CoordinatorClient {
         }
     }
 
-    private <R extends ChildRequest.Named> void attempt(
-            Sender<R> remote, R request, long deadline, long pause, CompletableFuture<NodeReply> result) {
-        directory.requireAccess();
-        String coordinator = directory.coordinatorOf(request.name());
-        if (coordinator == null) {
-            String why = directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children";
-            again(request, deadline, pause, result, why);
-            return;
+    /** The attempts of one request, one after the other. */
+    private final class Asking<R extends ChildRequest.Named> {
+
+        private final R request;
+        private final long deadline;
+        private final CompletableFuture<NodeReply> result;
+        private long pause = FIRST_PAUSE_MILLIS;
+
+        Asking(R request, long deadline, CompletableFuture<NodeReply> result) {
+            this.request = request;
+            this.deadline = deadline;
+            this.result = result;
         }
-        CompletableFuture<NodeReply> answer =
-                coordinator.equals(directory.self()) ? send(coordinator, request) : remote.send(coordinator, request);
-        long left = Math.max(1, deadline - Time.SYSTEM.millis());
-        threads.timer()
-                .limit(answer, left)
-                .whenCompleteAsync(
-                        (reply, failure) -> {
-                            if (reply != null && reply.status() != NodeReply.Status.RETRY) {
-                                result.complete(reply);
-                            } else if (failure instanceof OutcomeUnknownException) {
-                                result.completeExceptionally(failure);
-                            } else {
-                                again(
-                                        request,
-                                        deadline,
-                                        pause,
-                                        result,
-                                        failure == null
-                                                ? "it is changing"
-                                                : failure + causes.ofThreads(request.name()));
-                            }
-                        },
-                        this::soon);
+
+        /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
+        void attempt(Sender<R> remote) {
+            try {
+                directory.requireAccess();
+                String node = directory.coordinatorOf(request.name());
+                if (node == null) {
+                    again(directory.state() == NodeState.ABSENT ? BEFORE_START : "no node is ready to take children");
+                    return;
+                }
+                CompletableFuture<NodeReply> answer =
+                        node.equals(directory.self()) ? send(node, request) : remote.send(node, request);
+                long left = Math.max(1, deadline - Time.SYSTEM.millis());
+                timer.limit(answer, left).whenCompleteAsync(this::answered, CoordinatorClient.this::soon);
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        }
+
+        private void answered(@Nullable NodeReply reply, @Nullable Throwable failure) {
+            if (reply != null && reply.status() != NodeReply.Status.RETRY) {
+                result.complete(reply);
+            } else if (failure instanceof OutcomeUnknownException) {
+                result.completeExceptionally(failure);
+            } else {
+                again(failure == null ? "it is changing" : failure + causes.ofThreads(request.name()));
+            }
+        }
+
+        private void again(String why) {
+            if (Time.SYSTEM.millis() + pause >= deadline) {
+                result.completeExceptionally(tooLate(request.kind() + " of child '" + request.name() + "'", why));
+                return;
+            }
+            Duration delay = Duration.ofMillis(pause);
+            pause = Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
+            timer.after(
+                    delay,
+                    () -> attempt(CoordinatorClient.this::send),
+                    () -> result.completeExceptionally(closedFailure()));
+        }
     }
 
     /** Sends a request once to a node, which may be this one. */
@@ -142,28 +161,10 @@ public final class CoordinatorClient {
     /** Does not use the control thread, so that a request ends in time even when that thread hangs. */
     private void soon(Runnable step) {
         try {
-            threads.timer().execute(step);
+            timer.execute(step);
         } catch (RejectedExecutionException e) {
             step.run(); // closed
         }
-    }
-
-    private void again(
-            ChildRequest.Named request,
-            long deadline,
-            long pause,
-            CompletableFuture<NodeReply> result,
-            @Nullable String why) {
-        if (Time.SYSTEM.millis() + pause >= deadline) {
-            result.completeExceptionally(tooLate(request.kind() + " of child '" + request.name() + "'", why));
-            return;
-        }
-        threads.timer()
-                .after(
-                        Duration.ofMillis(pause),
-                        () -> attemptSafely(
-                                this::send, request, deadline, Math.min(LONGEST_PAUSE_MILLIS, pause * 2), result),
-                        () -> result.completeExceptionally(closedFailure()));
     }
 
     ChildUnavailableException tooLate(String request, @Nullable String why) {
@@ -171,16 +172,6 @@ public final class CoordinatorClient {
         String shortage = noHost != null ? noHost : directory.shortage();
         return new ChildUnavailableException(request + " was not answered in time ("
                 + (shortage == null ? why : shortage) + "); it may still happen, look it up before you repeat it");
-    }
-
-    /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
-    private <R extends ChildRequest.Named> void attemptSafely(
-            Sender<R> remote, R request, long deadline, long pause, CompletableFuture<NodeReply> result) {
-        try {
-            attempt(remote, request, deadline, pause, result);
-        } catch (Throwable e) {
-            result.completeExceptionally(e);
-        }
     }
 
     /** Fails all requests that still wait for a reply. */

@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -75,16 +76,13 @@ final class DefaultOperations implements SupervisorOperations {
     private final Settings settings;
     final ChildUpdater updater;
 
-    DefaultOperations(
-            DefaultSupervisor.Parts parts,
-            ChildDescriptions descriptions,
-            CoordinatorClient coordinators,
-            Settings settings) {
+    DefaultOperations(DefaultSupervisor.Parts parts, ChildDescriptions descriptions) {
         this.parts = parts;
         this.descriptions = descriptions;
-        this.forecasts = new Forecasts(parts.directory(), parts.replicas());
-        this.coordinators = coordinators;
-        this.settings = settings;
+        this.forecasts = new Forecasts(
+                parts.directory(), new PartitionReplicas(parts.context().hazelcast()));
+        this.coordinators = parts.coordinators();
+        this.settings = parts.context().settings();
         this.updater = new ChildUpdater(parts, this, coordinators, settings);
     }
 
@@ -221,7 +219,7 @@ final class DefaultOperations implements SupervisorOperations {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
         NodeReply reply = ask(there, new Query.IfLost());
-        if (reply == null || reply.status() != NodeReply.Status.OK) {
+        if (reply == null || !reply.isOk()) {
             throw new NodeUnavailableException("node '" + there.name() + "' does not answer; try again");
         }
         return forecasts.ifLost(there, reply);
@@ -355,7 +353,7 @@ final class DefaultOperations implements SupervisorOperations {
         coordinators.requireOpen();
         SupervisorNode there = NodeNames.present(parts.directory().nodes(), node);
         NodeReply reply = ask(there, change);
-        if (reply == null || reply.status() != NodeReply.Status.OK) {
+        if (reply == null || !reply.isOk()) {
             String why = reply == null ? "it did not answer; look whether it happens all the same" : reply.text();
             throw new NodeUnavailableException("node '" + there.name() + "' is not " + done + ": " + why);
         }

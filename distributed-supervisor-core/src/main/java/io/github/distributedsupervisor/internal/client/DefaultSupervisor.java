@@ -40,7 +40,6 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -89,7 +88,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             Channels channels,
 
             EventDispatcher events,
-            PartitionReplicas replicas,
+
             @Nullable FlightRecorder recorder,
             ThreadPools threads) {
 
@@ -102,10 +101,10 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         }
     }
 
-    public DefaultSupervisor(String name, Parts parts, Settings settings) {
+    public DefaultSupervisor(String name, Parts parts) {
         this.name = name;
         this.parts = parts;
-        this.settings = settings;
+        this.settings = parts.context().settings();
         this.coordinators = parts.coordinators();
         OnceRules once = parts.messenger().calls.once();
 
@@ -120,7 +119,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
                 parts.channels().capacity().space(),
                 settings.startTimeout());
         this.descriptions = new ChildDescriptions(parts.directory());
-        this.operations = new DefaultOperations(parts, descriptions, coordinators, settings);
+        this.operations = new DefaultOperations(parts, descriptions);
     }
 
     /** Whether this node runs the child, and no other node can have taken it over. */
@@ -260,7 +259,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         if (reply.status() == NodeReply.Status.FAILED) {
             throw new SupervisorException("child '" + child + "': " + reply.text());
         }
-        return reply.status() == NodeReply.Status.OK;
+        return reply.isOk();
     }
 
     @Override

@@ -105,7 +105,7 @@ public abstract class LeasePolicy {
 
     /** Learns from an answer. Returns the announcement in it; null when the answer is no, or there is none. */
     protected @Nullable Announcement learn(@Nullable NodeReply reply) {
-        Announcement other = reply == null || reply.status() != NodeReply.Status.OK ? null : reply.announcement();
+        Announcement other = reply == null || !reply.isOk() ? null : reply.announcement();
         if (other != null) {
             directory.learn(other);
         }

@@ -179,7 +179,7 @@ public final class Assignments {
             Consumer<NodeReply> done = reply -> {
                 boolean backedUp = window.isBackedUp();
                 ended.run();
-                if (reply.status() != NodeReply.Status.OK) {
+                if (!reply.isOk()) {
                     checks.names(List.of(assign.name()), RETRY_MILLIS);
                 } else if (backedUp && !window.isBackedUp()) {
                     checks.look(); // routine work has waited

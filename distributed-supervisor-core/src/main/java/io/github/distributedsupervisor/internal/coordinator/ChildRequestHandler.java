@@ -77,7 +77,7 @@ public record ChildRequestHandler(
     @SuppressWarnings("FutureReturnValueIgnored") // the callback answers in both cases
     private Consumer<NodeReply> whenConfirmed(Consumer<NodeReply> replyTo) {
         return reply -> {
-            if (reply.status() == NodeReply.Status.OK) {
+            if (reply.isOk()) {
                 host.confirmation()
                         .whenCompleteAsync(
                                 (confirmed, failure) -> replyTo.accept(failure == null ? reply : NodeReply.RETRY),

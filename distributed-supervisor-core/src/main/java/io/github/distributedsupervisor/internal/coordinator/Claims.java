@@ -69,7 +69,7 @@ public final class Claims {
     /** Also tells those who wait for the child when it runs. */
     private Consumer<NodeReply> telling(String name, String node, Consumer<NodeReply> replyTo) {
         return reply -> {
-            if (reply.status() == NodeReply.Status.OK) {
+            if (reply.isOk()) {
                 arrivals.arrived(name, node);
             }
             replyTo.accept(reply);

@@ -234,11 +234,7 @@ public final class Coordinator {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
             } else if (firstHost == null) {
                 directory.placed(node);
-                claims.claimAt(
-                        node,
-                        written,
-                        StartReason.FIRST,
-                        reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply));
+                claims.claimAt(node, written, StartReason.FIRST, reply -> replyTo.accept(reply.retryIfNone()));
             } else if (overtaken.test(written)) {
                 replyTo.accept(NodeReply.RETRY);
             } else {
@@ -289,7 +285,7 @@ public final class Coordinator {
                 if (reply.status() == NodeReply.Status.NONE) { // the supervisor of that node has been closed
                     records.giveBack(record);
                 }
-                replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
+                replyTo.accept(reply.retryIfNone());
             });
         }
     }

@@ -170,13 +170,11 @@ public final class Moves {
         String name = request.name();
         String self = context.directory().self();
         Consumer<NodeReply> released = reply -> {
-            moved |= reply.status() == NodeReply.Status.OK;
-            if (reply.status() != NodeReply.Status.OK) {
-                done.accept(RETRY_MILLIS);
-            } else if (self.equals(request.target()) && !runsHere(name)) {
+            moved |= reply.isOk();
+            if (reply.isOk() && self.equals(request.target()) && !runsHere(name)) {
                 arrivals.await(name, ARRIVAL_MILLIS, node -> done.accept(node == null ? 0 : -1));
             } else {
-                done.accept(RETRY_MILLIS); // in case the claim that the old host sends is lost
+                done.accept(RETRY_MILLIS); // after an OK too, in case the claim that the old host sends is lost
             }
         };
         long incarnation = request.record().incarnation();

@@ -78,8 +78,7 @@ record Terminations(
 
     private void terminateAt(String node, ChildRecord record, long incarnation, Consumer<NodeReply> replyTo) {
         // the record names this host: if the child is not there, the next sweep repairs this, so the caller must retry
-        Consumer<NodeReply> notThere =
-                reply -> replyTo.accept(reply.status() == NodeReply.Status.NONE ? NodeReply.RETRY : reply);
+        Consumer<NodeReply> notThere = reply -> replyTo.accept(reply.retryIfNone());
         if (node.equals(context.directory().self())) {
             host.stops().terminate(record.name(), record.startId(), incarnation, notThere);
         } else {

@@ -45,7 +45,7 @@ record Wakings(
                         replyTo);
             } else if (record != null && record.phase() == Phase.PASSIVE) {
                 resume(record, reply -> {
-                    if (reply.status() == NodeReply.Status.OK) {
+                    if (reply.isOk()) {
                         assignments.await(name, node -> replyTo.accept(NodeReply.runsOn(node)));
                     } else {
                         replyTo.accept(reply);
@@ -70,7 +70,7 @@ record Wakings(
                 tombstone,
                 UUID.randomUUID(),
                 reply -> replyTo.accept(
-                        reply.status() == NodeReply.Status.OK && host.find(spec.name()) != null
+                        reply.isOk() && host.find(spec.name()) != null
                                 ? NodeReply.runsOn(context.directory().self())
                                 : reply));
     }

@@ -366,7 +366,7 @@ public class GroupGuard extends Authority {
         Set<String> open = new HashSet<>(row.nodes());
         answers.forEach((member, answer) -> {
             Standing standing = standingOf(member);
-            if (standing != null && answer.status() == NodeReply.Status.OK) {
+            if (standing != null && answer.isOk()) {
                 open.remove(standing.id());
             }
         });

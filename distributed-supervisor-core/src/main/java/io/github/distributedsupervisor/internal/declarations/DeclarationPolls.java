@@ -123,9 +123,9 @@ public final class DeclarationPolls {
             return true;
         }
         String text = reply.text();
-        if (reply.status() == NodeReply.Status.OK && text != null) {
+        if (reply.isOk() && text != null) {
             known.put(member, new Known(reply.number(), DeclarationReplies.declarations(text)));
         }
-        return reply.status() == NodeReply.Status.OK;
+        return reply.isOk();
     }
 }

@@ -289,7 +289,7 @@ public final class DeclarationWatch {
                 .apply(ChildRequest.Update.of(record, change))
                 .handleAsync(
                         (reply, failure) -> {
-                            if (failure == null && reply.status() == NodeReply.Status.OK) {
+                            if (failure == null && reply.isOk()) {
                                 findings.remove(record.name());
                                 updated.set(true);
                                 logChange(record.spec(), change);

@@ -52,7 +52,7 @@ public final class HandOffQueue {
      */
     public void add(String name, Consumer<NodeReply> replyTo, Consumer<Consumer<NodeReply>> handOff) {
         Consumer<NodeReply> answer = reply -> {
-            if (reply.status() != NodeReply.Status.OK) {
+            if (!reply.isOk()) {
                 ended(name);
             }
             replyTo.accept(reply);

@@ -181,7 +181,7 @@ public final class UnsavedStates implements Fencing.Keeper {
         String node = record.host();
         if (node != null && context.directory().view().alive(node)) {
             Consumer<NodeReply> told = reply -> {
-                if (reply.status() == NodeReply.Status.OK && kept.get(name) == state) {
+                if (reply.isOk() && kept.get(name) == state) {
                     forget(name);
                 }
             };

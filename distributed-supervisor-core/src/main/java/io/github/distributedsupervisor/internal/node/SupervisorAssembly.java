@@ -101,7 +101,6 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
-import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -309,11 +308,7 @@ public final class SupervisorAssembly {
                 causes,
                 settings.behaviour().expireCasts());
         CoordinatorClient coordinators = new CoordinatorClient(
-                directory,
-                transport,
-                threads,
-                (request, replyTo) -> links.parts.get().requests().control(request, replyTo),
-                causes);
+                context, (request, replyTo) -> links.parts.get().requests().control(request, replyTo), causes);
 
         // the coordinator, the lease and the public API
         NodeParts parts = coordinate(
@@ -347,10 +342,8 @@ public final class SupervisorAssembly {
                         messenger,
                         channels.get(),
                         events,
-                        new PartitionReplicas(hazelcast),
                         recorder,
-                        threads),
-                settings));
+                        threads)));
 
         // all parts exist, so they may begin to call each other
         watch.attach(parts.leaseThread());

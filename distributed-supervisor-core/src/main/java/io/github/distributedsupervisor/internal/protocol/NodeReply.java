@@ -132,7 +132,7 @@ public record NodeReply(
 
     /** In an OK to WAKE: the node of the child; null when the coordinator does not tell it. */
     public @Nullable String host() {
-        return status == Status.OK ? text : null;
+        return isOk() ? text : null;
     }
 
     public static NodeReply relayed(Announcement announcement, String confirmedBy) {
@@ -141,6 +141,15 @@ public record NodeReply(
 
     public static NodeReply announced(Announcement announcement) {
         return new NodeReply(Status.OK, 0, null, null, Map.of(), announcement);
+    }
+
+    public boolean isOk() {
+        return status == Status.OK;
+    }
+
+    /** For a request to the node that a record names. If the child is not there, the caller must ask again. */
+    public NodeReply retryIfNone() {
+        return status == Status.NONE ? RETRY : this;
     }
 
     /** In an answer to LEASE: whether a quorum has ever confirmed the node that replies. */

@@ -83,7 +83,7 @@ final class LeaseRelay {
                 .control(roster.relay(), new MembershipRequest.RelayLease(own, roster.digest()))
                 .thenAcceptAsync(
                         reply -> {
-                            if (reply.status() == NodeReply.Status.OK) {
+                            if (reply.isOk()) {
                                 directory.learn(Objects.requireNonNull(reply.announcement()));
                                 directory.majorityAgrees(true);
                                 succeeded.set(counts.test(roster.decode(reply.confirmedBy(), own.node())));
@@ -166,7 +166,7 @@ final class LeaseRelay {
                     .control(node, bulletin)
                     .whenCompleteAsync(
                             (reply, failure) -> {
-                                if (reply != null && reply.status() == NodeReply.Status.OK) {
+                                if (reply != null && reply.isOk()) {
                                     confirmedBy.add(node);
                                 }
                                 if (confirmedBy.size() >= needed && !result.isDone()) {
