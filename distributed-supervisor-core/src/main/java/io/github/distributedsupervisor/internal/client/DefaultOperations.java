@@ -22,7 +22,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildPage;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -80,7 +80,7 @@ final class DefaultOperations implements SupervisorOperations {
         this.parts = parts;
         this.descriptions = descriptions;
         this.forecasts = new Forecasts(
-                parts.directory(), new PartitionReplicas(parts.context().hazelcast()));
+                parts.directory(), new PartitionInternals(parts.context().hazelcast()));
         this.coordinators = parts.coordinators();
         this.settings = parts.context().settings();
         this.updater = new ChildUpdater(parts, this, coordinators, settings);

@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.WhatIf;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.LossForecast;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import java.util.ArrayList;
@@ -17,13 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Explains to operators where children run, and where they would run if a node were lost. */
-record Forecasts(NodeDirectory directory, PartitionReplicas replicas) {
+record Forecasts(NodeDirectory directory, PartitionInternals partitions) {
 
     /** Why a child runs on its node, and where it would run if a node were lost. */
     PlacementExplanation explain(ChildRecord record) {
         String name = record.name();
         ClusterView view = directory.view();
-        WhatIf whatIf = WhatIf.of(record.spec(), record.host(), view, replicas.of(name));
+        WhatIf whatIf = WhatIf.of(record.spec(), record.host(), view, partitions.replicasOf(name));
         List<PlacementExplanation.Loss> losses = new ArrayList<>();
         whatIf.ifLost().forEach((lost, then) -> {
             SupervisorNode node = nodeOf(lost);

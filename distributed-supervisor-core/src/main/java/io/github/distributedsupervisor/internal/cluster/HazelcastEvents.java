@@ -10,8 +10,7 @@ import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
-import io.github.distributedsupervisor.internal.transport.PartitionListeners;
-import io.github.distributedsupervisor.internal.transport.PartitionRepair;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -34,7 +33,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     private final HazelcastInstance hazelcast;
     private final LostNodes lost;
     private final Runnable wake;
-    private final PartitionRepair repair;
+    private final PartitionInternals partitions;
     private final AtomicInteger lostPartitions = new AtomicInteger();
     private final UUID membership;
     private final UUID migration;
@@ -45,7 +44,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
         this.hazelcast = context.hazelcast();
         this.lost = lost;
         this.wake = wake;
-        this.repair = new PartitionRepair(hazelcast);
+        this.partitions = new PartitionInternals(hazelcast);
         this.membership = hazelcast.getCluster().addMembershipListener(this);
         this.migration = hazelcast.getPartitionService().addMigrationListener(this);
         this.loss = hazelcast.getPartitionService().addPartitionLostListener(this);
@@ -54,7 +53,7 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     public void close() {
         try {
             hazelcast.getCluster().removeMembershipListener(membership);
-            PartitionListeners.remove(hazelcast, migration, loss);
+            partitions.removeListeners(migration, loss);
         } catch (HazelcastInstanceNotActiveException e) {
             return; // Hazelcast has stopped, so there are no more events
         }
@@ -71,13 +70,13 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
         lost.removed(NodeIds.textOf(event.getMember().getUuid()));
         wake.run();
         context.upkeep().memberLeft();
-        repair.forget(event.getMember().getUuid());
+        partitions.forget(event.getMember().getUuid());
         hastenRepair(REPAIR_STEPS);
     }
 
     private void hastenRepair(int steps) {
         context.threads().timer().after(REPAIR_STEP_MILLIS, () -> {
-            if (steps > 0 && repair.resumeMigrations()) {
+            if (steps > 0 && partitions.resumeMigrations()) {
                 hastenRepair(steps - 1);
             }
         });

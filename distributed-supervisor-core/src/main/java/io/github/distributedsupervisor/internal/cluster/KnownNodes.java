@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.decisions.Electorate;
 import io.github.distributedsupervisor.internal.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
+import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.ArrayList;
@@ -50,22 +51,15 @@ final class KnownNodes {
 
     private volatile String bottleneck = "";
 
-    KnownNodes(
-            HazelcastInstance hazelcast,
-            PartitionTable partitions,
-            NodeIdentity identity,
-            Authority guard,
-            NodeDirectory.Load load,
-            Set<String> types,
-            ClusterTime time) {
-        this.hazelcast = hazelcast;
+    KnownNodes(NodeDirectory.Parts parts, PartitionTable partitions, ClusterTime time) {
+        this.hazelcast = parts.hazelcast();
         this.userContext = hazelcast.getUserContext();
         this.partitions = partitions;
-        this.identity = identity;
+        this.identity = parts.identity();
         this.settings = identity.settingsText();
-        this.guard = guard;
-        this.load = load;
-        this.types = types;
+        this.guard = parts.guard();
+        this.load = parts.load();
+        this.types = Set.copyOf(parts.types());
         this.time = time;
     }
 
@@ -118,22 +112,19 @@ final class KnownNodes {
         if (count != announcedChildren) {
             announceAgain(); // perhaps only some nodes get this number
         }
+        Standing standing = guard.standing();
         return new Announcement(
                 self(),
                 identity.nameOf(local),
                 current,
                 count,
-                format.addTo(
-                        settings,
-                        Optional.ofNullable(guard.standing())
-                                .filter(own -> own.row().marked())
-                                .isPresent()),
+                format.addTo(settings, standing != null && standing.row().marked()),
                 version,
                 guard.electorate(),
                 types,
                 current == NodeState.ABSENT ? 0 : time.epochMillis(),
                 FormatAgreement.NEWEST,
-                guard.standing(),
+                standing,
                 true,
                 bottleneck);
     }

@@ -72,12 +72,7 @@ public class NodeDirectory {
             PlacementStrategy strategy,
             Authority guard,
             Load load,
-            Set<String> types) {
-
-        public Parts {
-            types = Set.copyOf(types);
-        }
-    }
+            Set<String> types) {}
 
     public NodeDirectory(Parts parts, ClusterTime time) {
         this.time = time;
@@ -88,7 +83,7 @@ public class NodeDirectory {
         this.strategy = parts.strategy();
         this.identity = parts.identity();
         this.guard = parts.guard();
-        this.known = new KnownNodes(hazelcast, partitions, identity, guard, parts.load(), parts.types(), time);
+        this.known = new KnownNodes(parts, partitions, time);
     }
 
     /** Tells the other nodes what the children of this one may be waiting for; empty for nothing. */

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditReques
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.PartitionReplicas;
+import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -153,7 +153,7 @@ public final class ChildQueries {
                 context.directory().self(),
                 children,
                 context.directory().view(),
-                new PartitionReplicas(context.hazelcast())::of,
+                new PartitionInternals(context.hazelcast())::replicasOf,
                 context.directory().epochMillis());
         Map<String, Long> numbers = new HashMap<>();
         children.forEach(child -> numbers.merge(nodes.getOrDefault(child.name(), ""), 1L, Long::sum));

@@ -7,10 +7,8 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LoneOutage;
 import io.github.distributedsupervisor.internal.group.Standing;
-import io.github.distributedsupervisor.internal.group.Successors;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Objects;
@@ -41,8 +39,6 @@ final class GroupKeeper {
     private final LeasePolicy.Parts parts;
     private final GroupGuard guard;
     private final GroupStore store;
-    private final Successors successors;
-    private final ListChanges changes;
     private final LoneOutage outage;
     private final ListMark mark;
     private final Standby standby;
@@ -70,8 +66,6 @@ final class GroupKeeper {
         this.context = parts.context();
         this.guard = guard;
         this.store = guard.setup.store();
-        this.successors = guard.setup.successors();
-        this.changes = guard.changes;
         this.periodMillis = Math.max(1, guard.lease().length().toMillis() / LeaseKeeper.ROUNDS_PER_LEASE);
         this.outage = new LoneOutage(guard.lease().length().toMillis());
         this.thread = context.threads().ownThread("group");
@@ -87,7 +81,7 @@ final class GroupKeeper {
 
     void start(boolean takesChildren) {
         database.execute(() -> {
-            successors.begin(guard.setup.id());
+            guard.setup.successors().begin(guard.setup.id());
             works = takesChildren;
             guard.wants(true, takesChildren);
             started = true;
@@ -107,7 +101,7 @@ final class GroupKeeper {
 
     /** Any thread. */
     void moved() {
-        thread.execute(changes::moved);
+        thread.execute(guard.changes::moved);
         wake();
     }
 
@@ -128,9 +122,7 @@ final class GroupKeeper {
     /** Any thread. */
     void close() {
         closed = true;
-        database.execute(() -> {
-            successors.end(!unlisted.isDone());
-        });
+        database.execute(() -> guard.setup.successors().end(!unlisted.isDone()));
     }
 
     /** Throws nothing, because the turns would not be repeated after that. */
@@ -254,7 +246,7 @@ final class GroupKeeper {
         }
         Set<String> nodes = self.proposal() != null
                 ? self.proposal() // a timeout is not a failure, so no other list may be proposed in this term
-                : changes.proposal(
+                : guard.changes.proposal(
                         self,
                         guard.members(),
                         mayLeave(),

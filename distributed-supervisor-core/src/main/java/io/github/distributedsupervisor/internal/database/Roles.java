@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.database;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,9 +65,7 @@ final class Roles {
 
     /** @param failure null when the last statement has succeeded */
     void databaseAnswered(@Nullable Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        String problem = cause == null ? null : LogText.explain(cause);
+        String problem = failure == null ? null : LogText.explain(FailureText.unwrapped(failure));
         if (problem != null) {
             watched = null;
         }

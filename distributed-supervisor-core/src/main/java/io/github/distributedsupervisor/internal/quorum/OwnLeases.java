@@ -6,7 +6,9 @@ import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.transport.RemovedException;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnLeases extends PeerLeases {
 
-    private final QuorumGuard guard;
+    /** The nodes that have confirmed the lease of this node. After a pause, it asks them whether it is still a member. */
+    private final Map<String, Address> formerPeers = new ConcurrentHashMap<>();
 
-    private final FormerPeers formerPeers;
     private volatile long refusedAtNanos;
     private volatile boolean refused;
 
     OwnLeases(Parts parts, QuorumGuard guard) {
-        super(parts);
-        this.guard = guard;
-
-        this.formerPeers = new FormerPeers(context.transport());
+        super(parts, guard);
     }
 
     /** This node continues after this time if nobody answers, so it gives slow nodes more time. */
@@ -50,18 +49,16 @@ final class OwnLeases extends PeerLeases {
                     askForLease(peer, own, (reply, failure) -> answered(peer, address, reply, failure)));
         }
         if (lease.holds()) { // else this process was paused, and the missing nodes may have removed it
-            formerPeers.forgetAllBut(peers.keySet());
+            formerPeers.keySet().retainAll(peers.keySet());
         }
     }
 
     private void answered(String peer, Address address, @Nullable NodeReply reply, @Nullable Throwable failure) {
-        if (reply != null && reply.confirmedBefore()) {
-            guard.meetsConfirmed(peer);
-        }
-        if (failure instanceof RemovedException && formerPeers.include(peer)) {
+        noteConfirmed(peer, reply);
+        if (failure instanceof RemovedException && formerPeers.containsKey(peer)) {
             refuse();
         } else if (confirms(reply)) {
-            formerPeers.add(peer, address);
+            formerPeers.put(peer, address);
         }
     }
 
@@ -72,9 +69,24 @@ final class OwnLeases extends PeerLeases {
         if (formerPeers.isEmpty() || (outOfPatience && !refusedLately())) {
             keeper.confirmed(asked);
         } else {
-            formerPeers.ask(this::refuse, () -> grantUnlessRefused(asked));
+            askFormerPeers(asked);
         }
         return refused || outOfPatience ? "it was removed from the cluster" : null;
+    }
+
+    /** Grants the lease when all of them say that this node is still a member of their cluster. */
+    private void askFormerPeers(Lease.Moment asked) {
+        AtomicInteger missing = new AtomicInteger(formerPeers.size());
+        BiConsumer<@Nullable Boolean, @Nullable Throwable> answered = (member, failure) -> {
+            if (Boolean.FALSE.equals(member)) {
+                refuse();
+            } else if (member != null && missing.decrementAndGet() == 0) {
+                grantUnlessRefused(asked);
+            }
+        };
+        for (Address address : formerPeers.values()) {
+            var unused = context.transport().isMemberFor(address).whenCompleteAsync(answered, Runnable::run);
+        }
     }
 
     private void grantUnlessRefused(Lease.Moment asked) {
@@ -100,6 +112,6 @@ final class OwnLeases extends PeerLeases {
 
     @Override
     protected void moved() {
-        formerPeers.forgetAllBut(Set.of());
+        formerPeers.clear();
     }
 }

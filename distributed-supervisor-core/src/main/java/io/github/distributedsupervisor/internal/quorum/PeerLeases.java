@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Gets leases from the other nodes, and relays theirs in a large cluster. */
 abstract class PeerLeases extends LeasePolicy {
 
+    protected final QuorumGuard guard;
     protected final LeaseRelay relay;
 
-    PeerLeases(Parts parts) {
+    PeerLeases(Parts parts, QuorumGuard guard) {
         super(parts);
+        this.guard = guard;
         this.relay = new LeaseRelay(parts.context(), parts.thread());
     }
 
@@ -32,5 +34,11 @@ abstract class PeerLeases extends LeasePolicy {
     boolean confirms(@Nullable NodeReply reply) {
         Announcement other = learn(reply);
         return other != null && other.state() != NodeState.ABSENT;
+    }
+
+    void noteConfirmed(String peer, @Nullable NodeReply reply) {
+        if (reply != null && reply.confirmedBefore()) {
+            guard.meetsConfirmed(peer);
+        }
     }
 }

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Renews the lease when a quorum of nodes has confirmed it. */
 final class QuorumLeases extends PeerLeases {
 
-    private final QuorumGuard guard;
-
     private final LeaseRetries retries;
     private Set<String> lastConfirmedBy = Set.of();
 
@@ -30,9 +28,7 @@ final class QuorumLeases extends PeerLeases {
             Lease.Moment asked, int needed, Set<String> nodes, Set<String> confirmedBy, AtomicBoolean over) {}
 
     QuorumLeases(Parts parts, QuorumGuard guard) {
-        super(parts);
-        this.guard = guard;
-
+        super(parts, guard);
         this.retries = new LeaseRetries(context.settings());
     }
 
@@ -51,9 +47,7 @@ final class QuorumLeases extends PeerLeases {
         }
         Announcement own = directory.own();
         peers.forEach(peer -> askForLease(peer, own, (reply, failure) -> {
-            if (reply != null && reply.confirmedBefore()) {
-                guard.meetsConfirmed(peer);
-            }
+            noteConfirmed(peer, reply);
             if (confirms(reply)) {
                 count(peer, round);
             }

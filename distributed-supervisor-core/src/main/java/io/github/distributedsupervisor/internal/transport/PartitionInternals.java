@@ -3,20 +3,24 @@ package io.github.distributedsupervisor.internal.transport;
 import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.cluster.ClusterService;
-import com.hazelcast.internal.partition.InternalPartitionService;
+import com.hazelcast.internal.partition.InternalPartition;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.jet.impl.util.Util;
 import com.hazelcast.spi.impl.NodeEngine;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
-/** Helps Hazelcast with its partitions after a member has left. */
-public final class PartitionRepair {
+/** Reads and repairs the partitions where Hazelcast has no public method for it. */
+public final class PartitionInternals {
 
     private final NodeEngine nodeEngine;
+    private final InternalPartitionServiceImpl partitions;
 
-    public PartitionRepair(HazelcastInstance hazelcast) {
+    public PartitionInternals(HazelcastInstance hazelcast) {
         this.nodeEngine = Util.getNodeEngine(hazelcast);
+        this.partitions = (InternalPartitionServiceImpl) nodeEngine.getPartitionService();
     }
 
     /**
@@ -29,8 +33,7 @@ public final class PartitionRepair {
      */
     public boolean resumeMigrations() {
         ClusterService cluster = nodeEngine.getClusterService();
-        InternalPartitionService partitions = (InternalPartitionService) nodeEngine.getPartitionService();
-        if (allOwned(cluster, partitions)) {
+        if (allOwned(cluster)) {
             return false;
         }
         if (cluster.isMaster() && cluster.getClusterState() == ClusterState.ACTIVE) {
@@ -45,13 +48,36 @@ public final class PartitionRepair {
      */
     public void forget(UUID member) {
         if (!nodeEngine.getConfig().getPersistenceConfig().isEnabled()) {
-            ((InternalPartitionServiceImpl) nodeEngine.getPartitionService())
-                    .getPartitionStateManager()
-                    .removeSnapshot(member);
+            partitions.getPartitionStateManager().removeSnapshot(member);
         }
     }
 
-    private static boolean allOwned(ClusterService cluster, InternalPartitionService partitions) {
+    /**
+     * The ids of the members that have a replica of the name's partition: first the owner, then the others in the order
+     * in which they would become the owner.
+     */
+    public List<String> replicasOf(String name) {
+        InternalPartition partition = partitions.getPartition(partitions.getPartitionId(name), false);
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < InternalPartition.MAX_REPLICA_COUNT; i++) {
+            PartitionReplica replica = partition.getReplica(i);
+            if (replica != null) {
+                members.add(replica.uuid().toString());
+            }
+        }
+        return members;
+    }
+
+    /**
+     * Removes the listeners from this member at once, and from the others in the background. Hazelcast's public methods
+     * wait for every member, also for one that hangs or shuts down.
+     */
+    public void removeListeners(UUID migration, UUID loss) {
+        partitions.removeMigrationListenerAsync(migration);
+        partitions.removePartitionLostListenerAsync(loss);
+    }
+
+    private boolean allOwned(ClusterService cluster) {
         for (int i = 0; i < partitions.getPartitionCount(); i++) {
             PartitionReplica owner = partitions.getPartition(i, false).getOwnerReplicaOrNull();
             if (owner == null || cluster.getMember(owner.uuid()) == null) {
