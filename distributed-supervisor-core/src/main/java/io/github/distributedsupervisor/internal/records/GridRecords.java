@@ -6,13 +6,13 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes single records in the Hazelcast grid, without blocking. Futures complete on the given executor. */
-final class GridRecords {
+public class GridRecords {
 
+    final IMap<String, RecordValue> map;
     private final Executor executor;
     private final GridCalls<RecordValue> calls;
     private final BooleanSupplier stopped;
@@ -24,6 +24,7 @@ final class GridRecords {
      */
     GridRecords(
             IMap<String, RecordValue> map, MapAccess access, Executor executor, Timer timer, BooleanSupplier stopped) {
+        this.map = map;
         this.executor = executor;
         this.calls = new GridCalls<>(map, access, executor, timer);
         this.stopped = stopped;
@@ -31,13 +32,14 @@ final class GridRecords {
 
     /**
      * Checks the changes that wait for an answer, because the member that has left may have had to confirm them.
-     * Repeats those that were not applied.
+     * Repeats those that were not applied. Can be called on any thread and does not block.
      */
-    void memberLeft() {
+    public void memberLeft() {
         calls.memberLeft();
     }
 
-    CompletableFuture<@Nullable ChildRecord> read(String name) {
+    /** Reads a record, which may be a tombstone. */
+    public CompletableFuture<@Nullable ChildRecord> read(String name) {
         CompletableFuture<@Nullable ChildRecord> result = new CompletableFuture<>();
         calls.read(name, (value, failure) -> {
             HazelcastSerializationException unknown = unknownIn(failure);
@@ -59,7 +61,7 @@ final class GridRecords {
     }
 
     /** Reads a record. Repeats a failed read until it succeeds or the supervisor stops. */
-    CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name) {
+    public CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name) {
         CompletableFuture<@Nullable ChildRecord> result = new CompletableFuture<>();
         readUntilAnswered(name, result);
         return result;
@@ -82,70 +84,66 @@ final class GridRecords {
     }
 
     /**
-     * Changes a record with {@link CompareAndSet}. If the answer is lost, reads the record to find out whether the
-     * change was applied.
+     * Changes a record with {@link CompareAndSet} if it still has the expected revision and the condition holds. If the
+     * answer is lost, reads the record to find out whether the change was applied.
      */
-    CompletableFuture<Outcome> change(@Nullable ChildRecord expected, ChildRecord update, Condition condition) {
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        change(expected, update, condition, result, false);
-        return result;
+    public CompletableFuture<Outcome> compareAndSet(
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
+        return change(expected, update, condition, false);
     }
 
-    /** Creates a new record. Fails when the member that should keep it does not have this library. */
-    CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        change(previous, created, condition, result, true);
-        return result;
+    /** @param mayFail whether the change fails when the member that should keep the record does not have this library */
+    CompletableFuture<Outcome> change(
+            @Nullable ChildRecord expected, ChildRecord update, Condition condition, boolean mayFail) {
+        Change change = new Change(expected, update, condition, mayFail, new CompletableFuture<>());
+        attempt(change);
+        return change.result;
     }
 
-    private void change(
+    private record Change(
             @Nullable ChildRecord expected,
             ChildRecord update,
             Condition condition,
-            CompletableFuture<Outcome> result,
-            boolean mayFail) {
-        CompareAndSet change = new CompareAndSet(expected, update, condition);
-        BiConsumer<@Nullable Outcome, @Nullable Throwable> answer = (outcome, failure) -> {
+            boolean mayFail,
+            CompletableFuture<Outcome> result) {}
+
+    private void attempt(Change change) {
+        CompareAndSet sent = new CompareAndSet(change.expected, change.update, change.condition);
+        calls.change(change.update.name(), sent, change.update.bytes(), (outcome, failure) -> {
             if (failure == null && outcome != null) {
-                result.complete(change.complete(outcome));
+                change.result.complete(sent.complete(outcome));
             } else {
                 // the failure may come from a member that only keeps a backup, so the change may have been applied
-                boolean refused = mayFail && RegistrySerialization.isOfForeignMember(failure);
-                settle(expected, update, condition, result, mayFail, refused ? failure : null);
+                boolean refused = change.mayFail && RegistrySerialization.isOfForeignMember(failure);
+                settle(change, refused ? failure : null);
             }
-        };
-        calls.change(update.name(), change, update.bytes(), answer);
+        });
     }
 
-    private void settle(
-            @Nullable ChildRecord expected,
-            ChildRecord update,
-            Condition condition,
-            CompletableFuture<Outcome> result,
-            boolean mayFail,
-            @Nullable Throwable refusal) {
-        readUntilAnswered(update.name())
+    private void settle(Change change, @Nullable Throwable refusal) {
+        CompletableFuture<Outcome> result = change.result;
+        readUntilAnswered(change.update.name())
                 .whenCompleteAsync(
                         (current, failure) -> {
                             if (failure != null) {
                                 result.completeExceptionally(failure);
-                            } else if (current != null && current.changeId().equals(update.changeId())) {
+                            } else if (current != null && current.changeId().equals(change.update.changeId())) {
                                 result.complete(Outcome.of(true, current).found());
-                            } else if (refusal != null && ChildRecord.same(current, expected)) {
+                            } else if (!ChildRecord.same(current, change.expected)) {
+                                result.complete(Outcome.of(false, current));
+                            } else if (refusal != null) {
                                 result.completeExceptionally(refusal);
-                            } else if (ChildRecord.same(current, expected)) {
+                            } else {
                                 // not applied yet: repeat the change. It has the same change id, so it has no effect if
                                 // the first attempt arrives late
-                                calls.later(() -> change(expected, update, condition, result, mayFail));
-                            } else {
-                                result.complete(Outcome.of(false, current));
+                                calls.later(() -> attempt(change));
                             }
                         },
                         executor);
     }
 
     /** Removes an expired tombstone from the grid, unless the name was started again. Then runs an action. */
-    void purge(ChildRecord tombstone, Runnable then) {
+    public void purge(ChildRecord tombstone, Runnable then) {
         calls.change(tombstone.name(), new CompareAndSet(tombstone, null), 0, (outcome, failure) -> {
             if (failure == null) {
                 then.run();

@@ -24,12 +24,11 @@ import org.jspecify.annotations.Nullable;
  * their futures complete on the given executor. Methods for many records block, and return an
  * {@linkplain ChildRecord#isOutline outline} for a large record.
  */
-public final class Registry {
+public final class Registry extends GridRecords {
 
-    private final IMap<String, RecordValue> map;
     private final PartitionService partitions;
     private final HazelcastInstance hazelcast;
-    private final GridRecords grid;
+
     private final MapAccess access;
     private final ManyRecords all;
     private final int backups;
@@ -43,7 +42,12 @@ public final class Registry {
 
     /** Where the records are kept. */
     public record Place(
-            HazelcastInstance hazelcast, MapAccess access, String supervisor, int backupCount, boolean stored) {}
+            HazelcastInstance hazelcast, MapAccess access, String supervisor, int backupCount, boolean stored) {
+
+        private IMap<String, RecordValue> open() {
+            return RegistryMap.open(hazelcast, supervisor, backupCount, stored);
+        }
+    }
 
     /**
      * @param executor completes futures
@@ -51,50 +55,21 @@ public final class Registry {
      * @param stopped when true, failed reads are no longer repeated
      */
     public Registry(Place place, Executor executor, Timer timer, BooleanSupplier stopped) {
+        super(place.open(), place.access(), executor, timer, stopped);
         this.hazelcast = place.hazelcast();
         this.userContext = hazelcast.getUserContext();
         this.supervisor = place.supervisor();
-        this.map = RegistryMap.open(hazelcast, place.supervisor(), place.backupCount(), place.stored());
+
         this.backups = RegistryMap.backups(hazelcast, place.supervisor());
         this.partitions = hazelcast.getPartitionService();
-
         this.all = new ManyRecords(map, partitions);
-
         this.access = place.access();
-        this.grid = new GridRecords(map, access, executor, timer, stopped);
         this.changes = RegistryMap.changes(hazelcast);
-    }
-
-    /**
-     * Checks the changes that wait for an answer, because the member that has left may have had to confirm them.
-     * Repeats those that were not applied. Can be called on any thread and does not block.
-     */
-    public void memberLeft() {
-        grid.memberLeft();
     }
 
     /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
     public boolean losesRecordsWith(int lostBackups) {
         return lostBackups >= backups;
-    }
-
-    /** Reads a record, which may be a tombstone. */
-    public CompletableFuture<@Nullable ChildRecord> read(String name) {
-        return grid.read(name);
-    }
-
-    /** Reads a record. Repeats a failed read until it succeeds or the supervisor stops. */
-    public CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name) {
-        return grid.readUntilAnswered(name);
-    }
-
-    /**
-     * Changes a record if it still has the expected revision and the condition holds. If the answer is lost, reads the
-     * record to find out whether the change was applied.
-     */
-    public CompletableFuture<Outcome> compareAndSet(
-            @Nullable ChildRecord expected, ChildRecord update, Condition condition) {
-        return grid.change(expected, update, condition);
     }
 
     /** The record that {@link #compareAndSet} writes if it is applied. */
@@ -108,7 +83,7 @@ public final class Registry {
      */
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        grid.create(previous, created, condition)
+        change(previous, created, condition, true)
                 .whenCompleteAsync(
                         (outcome, failure) -> {
                             Member owner =
@@ -124,11 +99,6 @@ public final class Registry {
                         },
                         Runnable::run);
         return result;
-    }
-
-    /** Removes an expired tombstone, unless the name was started again. Then runs an action. */
-    public void purge(ChildRecord tombstone, Runnable then) {
-        grid.purge(tombstone, then);
     }
 
     /**

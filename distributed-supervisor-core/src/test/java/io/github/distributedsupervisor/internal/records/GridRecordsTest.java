@@ -58,7 +58,7 @@ class GridRecordsTest {
                     Runnable::run,
                     new Timer(scheduler),
                     () -> false);
-            CompletableFuture<Outcome> outcome = records.change(null, TestRecords.created(1), Condition.NONE);
+            CompletableFuture<Outcome> outcome = records.compareAndSet(null, TestRecords.created(1), Condition.NONE);
 
             records.memberLeft();
 
@@ -86,7 +86,8 @@ class GridRecordsTest {
                     first.getMap("records"), TestCluster.MAPS, Runnable::run, new Timer(scheduler), () -> false);
             TestCluster.block(backup, partition.getPartitionId(), end);
 
-            Outcome outcome = records.change(null, record, Condition.NONE).get(30, TimeUnit.SECONDS);
+            Outcome outcome =
+                    records.compareAndSet(null, record, Condition.NONE).get(30, TimeUnit.SECONDS);
 
             assertThat(outcome.applied()).isTrue();
             assertThat(outcome.backedUp()).isFalse();
