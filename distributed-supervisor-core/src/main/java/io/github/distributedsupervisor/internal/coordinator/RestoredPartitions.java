@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -36,9 +37,13 @@ public final class RestoredPartitions {
     private final RecordUpkeep records;
     private final PartitionTable partitions;
     private final Time time;
+    /** Runs the tasks that wait for the store. */
     private final Executor executor;
+    /** False without a store, which leaves nothing to restore. */
     private final boolean stored;
+    /** True in the database mode. */
     private final boolean comparedElsewhere;
+
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();
     private Set<String> members = Set.of();
@@ -51,27 +56,16 @@ public final class RestoredPartitions {
 
     private @Nullable Throwable failure;
 
-    /**
-     * @param executor runs the tasks that wait for the store
-     * @param stored false without a store, which leaves nothing to restore
-     * @param comparedElsewhere true in the database mode
-     */
-    public RestoredPartitions(
-            RecordUpkeep records,
-            PartitionTable partitions,
-            Time time,
-            Executor executor,
-            boolean stored,
-            boolean comparedElsewhere) {
-        this.stored = stored;
-        this.comparedElsewhere = comparedElsewhere;
+    public RestoredPartitions(NodeContext context) {
+        this.records = context.upkeep();
+        this.partitions = context.directory().partitions();
+        this.time = context.time();
+        this.executor = context.threads().store();
+        this.stored = context.saves().isStored();
+        this.comparedElsewhere = context.guard().standing() != null;
         if (comparedElsewhere) {
             IntStream.range(0, partitions.count()).forEach(checked::add);
         }
-        this.time = time;
-        this.records = records;
-        this.partitions = partitions;
-        this.executor = executor;
         if (!stored) {
             first.complete(true);
         }

@@ -7,8 +7,6 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
-import io.github.distributedsupervisor.internal.support.Threads;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,7 +30,6 @@ final class Takeover {
     private final ChildHost host;
     private final Claims claims;
     private final TakeoverAuthority guard;
-    private final Threads threads;
     private final long answerMillis;
     private final Runnable onCleared;
 
@@ -56,7 +53,6 @@ final class Takeover {
         this.host = host;
         this.claims = claims;
         this.guard = context.takeovers();
-        this.threads = context.threads();
         this.answerMillis = Math.min(ANSWER_MILLIS, guard.promiseMillis());
         this.onCleared = onCleared;
     }
@@ -80,7 +76,7 @@ final class Takeover {
     void ask(Map<String, Long> names, ClusterView view, Predicate<String> claimed, Consumer<Answer> then) {
         if (!context.leases().memberRuns()
                 || !view.members().equals(context.directory().members())) {
-            threads.control().execute(() -> then.accept(Answer.askAgain(0)));
+            context.threads().control().execute(() -> then.accept(Answer.askAgain(0)));
             return;
         }
         AuditRequest.AskTakeover question = new AuditRequest.AskTakeover(names, view.members(), guard.term());
@@ -89,7 +85,7 @@ final class Takeover {
         for (String node : guard.witnesses(view)) {
             answers.put(node, context.peers().answer(node, question, answerMillis));
         }
-        allOf(answers.values())
+        CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
                 .whenCompleteAsync(
                         (ignored, failure) -> {
                             boolean late = context.time().millis() - askedAt > answerMillis; // the promises may be over
@@ -105,7 +101,7 @@ final class Takeover {
                             answers.forEach((node, answer) -> replies.put(node, answer.getNow(NodeReply.NONE)));
                             then.accept(evaluate(question, replies, claimed));
                         },
-                        threads.control());
+                        context.threads().control());
     }
 
     private Answer evaluate(
@@ -130,10 +126,6 @@ final class Takeover {
             onCleared.run();
         }
         return new Answer(true, running, 0);
-    }
-
-    private static CompletableFuture<Void> allOf(Collection<CompletableFuture<NodeReply>> answers) {
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
     }
 
     private static boolean isMissing(CompletableFuture<NodeReply> answer) {

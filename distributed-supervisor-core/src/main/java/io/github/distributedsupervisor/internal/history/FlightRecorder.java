@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -57,15 +58,13 @@ public final class FlightRecorder implements SupervisorListener {
     private record Loss(String node, long heardMillis, long atMillis) {}
 
     /**
-     * @param size how many events of children the cluster keeps
      * @param node the name of this node
      * @param recordsNode whether this node is the one that records when the node with the given id leaves
      */
     public FlightRecorder(
             HazelcastInstance hazelcast,
             String supervisor,
-            int size,
-            int backupCount,
+            Settings settings,
             String node,
             Time time,
             Threads threads,
@@ -75,8 +74,8 @@ public final class FlightRecorder implements SupervisorListener {
         this.time = time;
         this.threads = threads;
         this.timer = threads.timer();
-        int backups = Math.min(1, backupCount);
-        int capacity = Math.max(1, size / GROUPS);
+        int backups = Math.min(1, settings.backupCount());
+        int capacity = Math.max(1, settings.historySize() / GROUPS);
         configure(hazelcast.getConfig(), supervisor + ".history.*", capacity, backups);
         for (int i = 0; i < GROUPS; i++) {
             groups.add(ring(hazelcast, supervisor + ".history." + i, capacity, threads));

@@ -1,13 +1,11 @@
 package io.github.distributedsupervisor.internal.node;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.DrainTime;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
-import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -30,7 +28,7 @@ public final class Drain {
     private static final long LINGER_MILLIS = 150;
     private static final long ANNOUNCE_MILLIS = 1_000;
 
-    private final HazelcastInstance hazelcast;
+    private final NodeContext context;
     private final NodeDirectory directory;
     private final ChildHost host;
     private final UnsavedStates unsaved;
@@ -40,28 +38,25 @@ public final class Drain {
     private final Timer thread;
     private final Executor blocking;
     private volatile boolean refused;
-    private final Settings settings;
     /** Whether the application still serves requests, so that a child which cannot move must keep running. */
     private volatile boolean serving;
     /** When the children must have left. */
     private volatile long deadline;
 
     Drain(NodeContext context, ChildHost host, UnsavedStates unsaved, Runnable wake) {
-        this.hazelcast = context.hazelcast();
+        this.context = context;
         this.directory = context.directory();
         this.host = host;
         this.unsaved = unsaved;
         this.threads = context.threads();
         this.time = context.time();
         this.wake = wake;
-        this.settings = context.settings();
         this.thread = threads.ownThread("drain");
         this.blocking = threads.ownThread("demote");
     }
 
     /** Drains this node for good. Completes with true if all children left in time. Otherwise the rest is stopped. */
     public CompletableFuture<Boolean> run(Duration timeout, boolean withPartitions) {
-        allow(timeout);
         return begin(timeout)
                 .thenComposeAsync(known -> giveUpPartitions(withPartitions), thread)
                 .thenComposeAsync(gone -> handOffChildren(), thread)
@@ -74,11 +69,10 @@ public final class Drain {
      * for example because all nodes were drained at the same time.
      */
     public CompletableFuture<Boolean> rest(Duration timeout) {
-        allow(timeout);
         return begin(timeout)
                 .thenComposeAsync(
                         known -> {
-                            if (directory.view().readyNodes().isEmpty()) {
+                            if (isAlone()) {
                                 LOG.warn("this node keeps its children, because no other node can take them now");
                                 return takeAgain().thenApplyAsync(ready -> false, thread);
                             }
@@ -95,10 +89,9 @@ public final class Drain {
      * no other node is ready any more, because all were told to stop at the same time.
      */
     CompletableFuture<Boolean> beginWhileServing(Duration timeout) {
-        allow(timeout);
         return begin(timeout)
                 .thenComposeAsync(
-                        known -> directory.view().readyNodes().isEmpty()
+                        known -> isAlone()
                                 ? takeAgain().thenApplyAsync(ready -> false, thread)
                                 : CompletableFuture.completedFuture(true),
                         thread);
@@ -121,9 +114,14 @@ public final class Drain {
                         thread);
     }
 
+    /** Whether no node is ready to take the children. */
+    private boolean isAlone() {
+        return directory.view().readyNodes().isEmpty();
+    }
+
     private boolean isNeeded() {
         int others = directory.view().readyNodes().size();
-        return others < settings.quorum().needed(others);
+        return others < context.settings().quorum().needed(others);
     }
 
     /** Lets the children stop that have stayed for the requests. Their time begins only now. */
@@ -138,10 +136,13 @@ public final class Drain {
 
     private void allow(Duration timeout) {
         deadline = time.millis() + timeout.toMillis();
-        host.stops().drainsWithin(new DrainTime(deadline, settings.behaviour().methodsUseDrainTime()));
+        host.stops()
+                .drainsWithin(
+                        new DrainTime(deadline, context.settings().behaviour().methodsUseDrainTime()));
     }
 
     private CompletableFuture<Boolean> begin(Duration timeout) {
+        allow(timeout);
         return refuseNew(timeout)
                 .thenComposeAsync(
                         done -> {
@@ -192,7 +193,7 @@ public final class Drain {
     }
 
     private CompletableFuture<Boolean> giveUpPartitions(boolean wanted) {
-        if (!wanted || directory.view().readyNodes().isEmpty()) {
+        if (!wanted || isAlone()) {
             return CompletableFuture.completedFuture(false);
         }
         // at most half of the time, so that the children can still leave if the partitions do not
@@ -202,7 +203,7 @@ public final class Drain {
 
     /** Waits until the partitions have left. Does not wait when no other node can take them. */
     private CompletableFuture<Boolean> awaitPartitionsGone(CompletableFuture<?> demotion, long end) {
-        boolean over = demotion.isDone() || directory.view().readyNodes().isEmpty();
+        boolean over = demotion.isDone() || isAlone();
         if (!over && time.millis() < end) {
             return after(STEP_MILLIS).thenComposeAsync(done -> awaitPartitionsGone(demotion, end), thread);
         }
@@ -215,12 +216,12 @@ public final class Drain {
     /** Gives up the partitions of the Hazelcast member. Does this only once, because all its supervisors share them. */
     private CompletableFuture<?> demotion() {
         CompletableFuture<Void> made = new CompletableFuture<>();
-        if (hazelcast.getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
+        if (context.hazelcast().getUserContext().putIfAbsent(DEMOTION, made) instanceof CompletableFuture<?> underWay) {
             return underWay;
         }
         blocking.execute(() -> {
             try {
-                hazelcast.getCluster().demoteLocalDataMember();
+                context.hazelcast().getCluster().demoteLocalDataMember();
             } catch (RuntimeException e) {
                 LOG.info("this member keeps its partitions until it shuts down: {}", e.getMessage());
             }
@@ -240,7 +241,7 @@ public final class Drain {
         if (!serving && (time.millis() >= deadline || host.onlyAbandonedLeft())) {
             return CompletableFuture.completedFuture(false);
         }
-        if (!serving && directory.view().readyNodes().isEmpty()) {
+        if (!serving && isAlone()) {
             threads.control().execute(() -> host.all().forEach(host.stops()::stopForShutdown));
         }
         return after(STEP_MILLIS).thenComposeAsync(done -> awaitChildrenGone(), thread);

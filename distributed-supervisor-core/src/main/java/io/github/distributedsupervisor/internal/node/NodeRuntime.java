@@ -110,7 +110,7 @@ final class NodeRuntime implements LocalNode {
             boolean takesChildren = hostList.includesThisNode();
             hostList.report();
             node.declarations().begin();
-            node.merge().listen(context.hazelcast());
+            node.merge().listen();
             await(
                     node.join(takesChildren),
                     JOIN_MILLIS + LEASES_TO_JOIN * settings.lease().toMillis());
@@ -265,7 +265,10 @@ final class NodeRuntime implements LocalNode {
         });
     }
 
-    /** Drains this node after a fatal error of the JVM, unless no other node could take its children. */
+    /**
+     * Drains this node after a fatal error of the JVM, unless no other node could take its children. Also calls the
+     * uncaught-exception handler, in which an application can end the process.
+     */
     void withdraw(VirtualMachineError error) {
         boolean alone = isAlone();
         LOG.error(
@@ -277,6 +280,8 @@ final class NodeRuntime implements LocalNode {
         if (!alone && !drained) {
             inBackground(this::rest);
         }
+        Thread current = Thread.currentThread();
+        current.getUncaughtExceptionHandler().uncaughtException(current, error);
     }
 
     @Override
@@ -383,7 +388,7 @@ final class NodeRuntime implements LocalNode {
             node.keeper().close();
             if (joined.get()) {
                 node.loop().close();
-                node.merge().close(context.hazelcast());
+                node.merge().close();
             }
             context.transport().detach();
             events.close();

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.node;
 
-import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
@@ -44,15 +43,15 @@ public final class SplitMerge implements LifecycleListener {
         this.keeper = keeper;
     }
 
-    void listen(HazelcastInstance hazelcast) {
-        registration = hazelcast.getLifecycleService().addLifecycleListener(this);
+    void listen() {
+        registration = context.hazelcast().getLifecycleService().addLifecycleListener(this);
     }
 
-    void close(HazelcastInstance hazelcast) {
+    void close() {
         UUID registered = registration;
         if (registered != null) {
             try {
-                hazelcast.getLifecycleService().removeLifecycleListener(registered);
+                context.hazelcast().getLifecycleService().removeLifecycleListener(registered);
             } catch (HazelcastInstanceNotActiveException e) {
                 LOG.debug("there are no more events", e);
             }

@@ -179,8 +179,11 @@ public final class SupervisorAssembly {
         ChildTypes types =
                 new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
         NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
-        ChildWatch watch = watchOn(hazelcast);
-        ClusterTime time = timeOf(plan, identity, watch.clock());
+        String node = identity.nameOf(hazelcast.getCluster().getLocalMember());
+        ChildWatch watch =
+                hazelcast.getUserContext().get(ChildWatch.KEY) instanceof ChildWatch set ? set : ChildWatch.NONE;
+        long correction = plan.store() == null ? 0 : StoreClock.correctionMillis(plan.store(), watch.clock(), node);
+        ClusterTime time = new ClusterTime(watch.clock(), correction);
         ThreadPools threads =
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
 
@@ -191,7 +194,7 @@ public final class SupervisorAssembly {
         AtomicBoolean closed = new AtomicBoolean();
 
         // the records, and the view of the cluster
-        FlightRecorder recorder = recorder(plan, identity, time, threads, links);
+        FlightRecorder recorder = recorder(plan, node, time, threads, links);
         List<SupervisorListener> listeners = new ArrayList<>(plan.listeners());
         List<MemberListener> memberListeners = new ArrayList<>(List.of(links, avoidingEmptied(channels)));
         if (recorder != null) {
@@ -205,7 +208,7 @@ public final class SupervisorAssembly {
                 codec,
                 limits,
                 new HazelcastTransport.Batching(
-                        node -> links.context().directory().readsBatches(node), threads.timer()));
+                        to -> links.context().directory().readsBatches(to), threads.timer()));
         MapAccess maps = new MapOperations(threads.control(), threads::isControl);
         Registry registry = new Registry(
                 new Registry.Place(hazelcast, maps, name, settings.backupCount(), plan.store() != null),
@@ -215,8 +218,10 @@ public final class SupervisorAssembly {
         Ownership ownership = ownership(plan, registry, threads, time, events, links);
         Authority guard = ownership.guard();
         Records records = ownership.records();
-        NodeEvents nodeEvents = new NodeEvents(
-                events, plan.nodeMonitoring(), eventClaims(plan, maps, threads, closed), memberListeners);
+        NodeEventClaims eventClaims = plan.nodeMonitoring() == NodeMonitoring.ONE_NODE
+                ? new NodeEventClaims(hazelcast, maps, name, settings.backupCount(), threads.timer(), closed::get)
+                : null;
+        NodeEvents nodeEvents = new NodeEvents(events, plan.nodeMonitoring(), eventClaims, memberListeners);
         if (settings.quorum().isOn()) {
             RecordMergePolicy.expectQuorum(hazelcast);
         }
@@ -259,7 +264,7 @@ public final class SupervisorAssembly {
                 supervisor::get,
                 directory::localNode,
                 child -> supervisor.get().ref(child),
-                error -> fatal(error, runtime.get()),
+                error -> runtime.get().withdraw(error),
                 name,
                 observing,
                 guard::holds,
@@ -388,13 +393,7 @@ public final class SupervisorAssembly {
                 ? Optional.of(new RecordConversion(context, host, codec))
                 : Optional.empty();
 
-        RestoredPartitions restored = new RestoredPartitions(
-                context.upkeep(),
-                directory.partitions(),
-                time,
-                threads.store(),
-                context.saves().isStored(),
-                guard.standing() != null);
+        RestoredPartitions restored = new RestoredPartitions(context);
         CoordinatedRecords records = new CoordinatedRecords(context);
         UnsavedStates unsaved = host.newUnsavedStates(context);
         Checks checks = new Checks(
@@ -592,60 +591,20 @@ public final class SupervisorAssembly {
         };
     }
 
-    /**
-     * Handles a fatal error of the JVM. Gives the children to other nodes, if there are any. Also calls the
-     * uncaught-exception handler, in which an application can end the process.
-     */
-    private static void fatal(VirtualMachineError error, NodeRuntime node) {
-        node.withdraw(error);
-        Thread current = Thread.currentThread();
-        current.getUncaughtExceptionHandler().uncaughtException(current, error);
-    }
-
-    private static ClusterTime timeOf(Plan plan, NodeIdentity identity, Time clock) {
-        String node = identity.nameOf(plan.hazelcast().getCluster().getLocalMember());
-        return new ClusterTime(
-                clock, plan.store() == null ? 0 : StoreClock.correctionMillis(plan.store(), clock, node));
-    }
-
-    private static ChildWatch watchOn(HazelcastInstance hazelcast) {
-        return hazelcast.getUserContext().get(ChildWatch.KEY) instanceof ChildWatch watch ? watch : ChildWatch.NONE;
-    }
-
     /** Creates the recorder. Null when the history is switched off or fails: the supervisor also works without it. */
     private static @Nullable FlightRecorder recorder(
-            Plan plan, NodeIdentity identity, ClusterTime time, ThreadPools threads, BackLinks links) {
+            Plan plan, String node, ClusterTime time, ThreadPools threads, BackLinks links) {
         Settings settings = plan.settings();
         if (settings.historySize() == 0) {
             return null;
         }
-        String node = identity.nameOf(plan.hazelcast().getCluster().getLocalMember());
+
         try {
             return new FlightRecorder(
-                    plan.hazelcast(),
-                    plan.name(),
-                    settings.historySize(),
-                    settings.backupCount(),
-                    node,
-                    time,
-                    threads,
-                    links::recordsEndOf);
+                    plan.hazelcast(), plan.name(), settings, node, time, threads, links::recordsEndOf);
         } catch (RuntimeException e) {
             LOG.warn("this node records no history of its children", e);
             return null;
         }
-    }
-
-    private static @Nullable NodeEventClaims eventClaims(
-            Plan plan, MapAccess maps, ThreadPools threads, AtomicBoolean closed) {
-        return plan.nodeMonitoring() == NodeMonitoring.ONE_NODE
-                ? new NodeEventClaims(
-                        plan.hazelcast(),
-                        maps,
-                        plan.name(),
-                        plan.settings().backupCount(),
-                        threads.timer(),
-                        closed::get)
-                : null;
     }
 }
