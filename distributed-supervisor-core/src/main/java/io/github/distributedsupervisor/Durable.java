@@ -20,4 +20,15 @@ import java.lang.annotation.Target;
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Durable {}
+public @interface Durable {
+
+    /**
+     * Whether the SQL of the child's methods commits together with its state. Each method with a writing
+     * {@code @Transactional} then runs in one transaction that also saves the state, the receipt, the reminders and a
+     * termination. Such a child need not be {@link Stateful}. It needs
+     * {@code distributed-supervisor.cluster.records: database} on PostgreSQL or H2.
+     *
+     * @return false by default
+     */
+    boolean transactional() default false;
+}

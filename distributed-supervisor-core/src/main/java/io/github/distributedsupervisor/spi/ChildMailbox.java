@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.spi;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -50,5 +51,14 @@ public interface ChildMailbox {
          */
         @Nullable
         CompletionStage<?> run(Child child) throws Exception;
+
+        /**
+         * The method of the child that this task calls. In a transactional child, it decides on the transaction.
+         *
+         * @return null by default, for a task without a transaction
+         */
+        default @Nullable Method method() {
+            return null;
+        }
     }
 }

@@ -96,6 +96,22 @@ public final class ChildMethods {
                         .collect(Collectors.joining(",", "(", ")"));
     }
 
+    /** The method that {@link #invoke} would call; null when there is none. */
+    public @Nullable Method find(@Nullable Object call) {
+        return call instanceof Object[] parts && parts.length > 0 && parts[0] instanceof String signature
+                ? methods.get(signature)
+                : null;
+    }
+
+    /** A method of {@link Child}. */
+    public static Method ofChild(String name, Class<?>... parameters) {
+        try {
+            return Child.class.getMethod(name, parameters);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(name, e);
+        }
+    }
+
     /**
      * Calls a method.
      *

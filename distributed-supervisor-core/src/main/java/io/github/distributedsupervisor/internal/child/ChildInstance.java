@@ -1,14 +1,20 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class ChildInstance {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+
+    private static final Method ON_START = ChildMethods.ofChild("onStart", ChildContext.class);
 
     final InstanceState state;
     final Turns turns;
@@ -39,6 +47,9 @@ final class ChildInstance {
     private final ProcessContext context;
     private volatile boolean needsCapture;
 
+    /** See {@link RunningChild#answerOfStart}. */
+    volatile Reply.@Nullable Failed answerOfStart;
+
     ChildInstance(InstanceParts parts, ChildTimers timers, Invoker invoker) {
         this.parts = parts;
         this.child = parts.child();
@@ -51,7 +62,7 @@ final class ChildInstance {
         this.crashes = new Crashes(parts, commits);
         this.once = new OnceCalls(parts, state, reminders, commits);
         this.messages = new MessageHandling(parts, crashes, commits, background, once, invoker);
-        this.runs = new RunHandling(parts, reminders, crashes, commits);
+        this.runs = new RunHandling(parts, timers, reminders, crashes, commits);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
     }
@@ -62,12 +73,18 @@ final class ChildInstance {
         CurrentChild current = CurrentChild.enter(child.name, List.of());
         try {
             child.make();
+            TransactionalCommits transactional =
+                    child.isTransactional() ? new TransactionalCommits(parts, state) : null;
             if (child.isDurable()) {
-                turns.commitBy(new CommitPolicy.Durable(parts.owner()));
+                turns.commitBy(transactional != null ? transactional : new CommitPolicy.Durable(parts.owner()));
             }
             state.continueFrom(saved);
             attach();
-            child.get().onStart(context);
+            if (transactional == null) {
+                child.get().onStart(context);
+            } else {
+                startTransactional(transactional);
+            }
             if (ending.terminates()) { // otherwise each waiting message would start the next child
                 stop(StopReason.TERMINATED, true);
                 throw new ChildDeclinedException("it has terminated itself in onStart");
@@ -79,10 +96,32 @@ final class ChildInstance {
             return null;
         } catch (Throwable e) {
             ending.reportIfFatal(e);
+            if (e instanceof NotCommittedException) {
+                ending.regardAs(Crash.SETBACK);
+            }
             child.dispose();
             return e;
         } finally {
             current.leave();
+        }
+    }
+
+    /** Such a child loads its rows here. So an exception can be an answer, or come from an outage. */
+    private void startTransactional(TransactionalCommits commits) throws Exception {
+        commits.watch(ON_START);
+        try {
+            child.get().onStart(context);
+        } catch (Exception e) {
+            boolean listed = crashes.isListed(e);
+            if (e instanceof RetryLaterException || commits.setbackOf(e, !listed) != null) {
+                ending.regardAs(Crash.SETBACK);
+            } else if (listed) {
+                answerOfStart = Reply.Failed.of(
+                        e, false, false, parts.services().calls().writer().write(e));
+            }
+            throw e;
+        } finally {
+            commits.end();
         }
     }
 
@@ -155,7 +194,10 @@ final class ChildInstance {
         if (maySave(reason)) {
             commitReminders();
         }
-        byte[] captured = capture && (maySave(reason) || turns.stateStandsAlone()) ? state.capture() : null;
+        // the row of a transactional child has all that counts
+        byte[] captured = capture && !child.isTransactional() && (maySave(reason) || turns.stateStandsAlone())
+                ? state.capture()
+                : null;
         stop(reason, callOnStop);
         return captured;
     }

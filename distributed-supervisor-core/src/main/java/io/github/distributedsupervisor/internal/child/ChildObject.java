@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -9,7 +8,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +26,7 @@ final class ChildObject {
     private @Nullable Child active;
 
     private volatile boolean durable;
+    private volatile boolean transactional;
     private volatile MessageTraits traits = MessageTraits.NONE;
 
     ChildObject(String name, InstanceMaker maker, Ending ending) {
@@ -42,20 +41,14 @@ final class ChildObject {
         Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
         child = made;
         traits = MessageTraits.of(classOf(made));
-        if (isDurable(classOf(made))) {
-            if (!(made instanceof Stateful)) {
+        if (DurableClasses.isDurable(classOf(made))) {
+            transactional = DurableClasses.isTransactional(classOf(made));
+            if (!transactional && !(made instanceof Stateful)) {
                 throw new IllegalStateException(
                         "child '" + name + "' is @Durable, but has no state; implement Stateful");
             }
             durable = true;
         }
-    }
-
-    private static boolean isDurable(@Nullable Class<?> type) {
-        return type != null
-                && (type.isAnnotationPresent(Durable.class)
-                        || isDurable(type.getSuperclass())
-                        || Stream.of(type.getInterfaces()).anyMatch(ChildObject::isDurable));
     }
 
     /** Lets the factory begin what calls the child from other threads. */
@@ -137,6 +130,11 @@ final class ChildObject {
     /** Can be called on any thread. */
     boolean isDurable() {
         return durable;
+    }
+
+    /** Can be called on any thread. */
+    boolean isTransactional() {
+        return transactional;
     }
 
     /** Can be called on any thread. */

@@ -165,6 +165,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         for (int i = 0; (i < STEPS_IN_A_ROW || isOver()) && step(log); i++) {
             Thread.interrupted();
         }
+        turns.rest();
     }
 
     /** Runs one order or turn. Returns false when there is nothing to do. */
@@ -189,7 +190,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return endIfRequested();
         }
         // without the permit, this process may have been paused, and the child may now run on another node
-        return permitted && takeTurn() && endIfRequested();
+        return permitted && !turns.waitForTransaction() && takeTurn() && endIfRequested();
     }
 
     private void obey(Runnable order, boolean permitted) {
@@ -242,6 +243,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public boolean anyLeft() {
         boolean waiting = isOpen()
+                && !turns.waitForTransaction()
                 && (mustWait()
                         ? instance.background.hasNext(holdsOtherWork())
                         : (mailbox.hasNext() && !turns.holdTooMuch())
@@ -538,6 +540,16 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     }
 
     @Override
+    public boolean isTransactional() {
+        return child.isTransactional();
+    }
+
+    @Override
+    public Reply.@Nullable Failed answerOfStart() {
+        return instance.answerOfStart;
+    }
+
+    @Override
     public boolean isReentrant() {
         return child.traits().reentrant();
     }
@@ -574,7 +586,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public Crash crash() {
-        return instance.commits.crash();
+        return ending.kind();
     }
 
     @Override

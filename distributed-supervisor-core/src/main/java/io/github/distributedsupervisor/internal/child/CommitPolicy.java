@@ -89,6 +89,13 @@ interface CommitPolicy {
             return last;
         }
 
+        /** Notes a change that a transaction has saved, after all earlier ones. */
+        void committedElsewhere(ChildChange change, CompletableFuture<Checkpoint> done) {
+            committed = change;
+            ahead = null;
+            last = done;
+        }
+
         private static boolean isStored(CompletableFuture<Checkpoint> save) {
             return !save.isCompletedExceptionally() && save.getNow(null) == Checkpoint.STORED;
         }

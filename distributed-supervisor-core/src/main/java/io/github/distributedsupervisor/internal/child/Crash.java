@@ -17,7 +17,11 @@ public enum Crash {
     /** The failed commit of a message, whose changes were taken back. Its sender may be to blame, so it does not count. */
     TAKEN_BACK,
     /** A method has asked for a repetition after it had changed the state, which was taken back. It does not count. */
-    PUT_OFF;
+    PUT_OFF,
+    /** An answer has rolled a transaction back, and the instance may have changed. It does not count. */
+    ROLLED_BACK,
+    /** A conflict or an outage has ended a turn of a transactional child. It does not count, but the next start is delayed. */
+    SETBACK;
 
     /** Whether it counts towards a quarantine. */
     public boolean counts() {

@@ -28,10 +28,15 @@ final class Crashes {
     boolean isCrash(Throwable e) {
         return e instanceof Error
                 || (e instanceof RuntimeException
-                        && !(e instanceof ChildReplyException
-                                || e instanceof RetryLaterException
+                        && !(e instanceof RetryLaterException
                                 || e instanceof UncallableException
                                 || commits.cameAfterCommit(e)
-                                || child.traits().isAnswer(e, ofSpec, ofAllTypes)));
+                                || isListed(e)));
+    }
+
+    /** Whether the application has named this exception as an answer. */
+    boolean isListed(Throwable e) {
+        return e instanceof ChildReplyException
+                || (e instanceof Exception && child.traits().isAnswer(e, ofSpec, ofAllTypes));
     }
 }

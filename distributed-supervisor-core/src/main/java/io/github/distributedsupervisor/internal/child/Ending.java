@@ -18,6 +18,7 @@ final class Ending {
     private final Consumer<VirtualMachineError> fatal;
     private volatile boolean requested;
     private volatile @Nullable Throwable failure;
+    private volatile Crash kind = Crash.PLAIN;
     private volatile Termination termination = Termination.NONE;
     private volatile Heard heard = Heard.ALL;
     private volatile boolean interrupted;
@@ -76,6 +77,20 @@ final class Ending {
         requested = true;
     }
 
+    void crash(Throwable newFailure, Crash newKind) {
+        kind = newKind;
+        crash(newFailure);
+    }
+
+    /** Says what kind of exception has ended the instance, or has failed its start. */
+    void regardAs(Crash newKind) {
+        kind = newKind;
+    }
+
+    Crash kind() {
+        return kind;
+    }
+
     /** Lets a durable child continue from its last save, as after the loss of its node, because a call was cut short. */
     void takeBack() {
         if (!crashed()) {
@@ -85,6 +100,10 @@ final class Ending {
 
     void decideTermination() {
         termination = Termination.DECIDED;
+    }
+
+    boolean isTerminationDecided() {
+        return termination == Termination.DECIDED;
     }
 
     /** Notes that a stop has interrupted the child. */

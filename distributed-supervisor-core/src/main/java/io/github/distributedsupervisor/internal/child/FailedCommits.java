@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets the state of a child follow the transactions of its methods. A commit fails after the method has changed the state,
- * so its exception cannot be an answer after which the instance goes on. Used on the child's thread only, except where noted.
+ * so its exception cannot be an answer after which the instance goes on. A transactional child has {@link TransactionalCommits} instead.
+ * Used on the child's thread only, except where noted.
  */
 final class FailedCommits {
 
@@ -38,8 +39,6 @@ final class FailedCommits {
     /** The state for the next instance; null when the saved one is right, or there is no better one. */
     private @Nullable ChildChange before;
 
-    private volatile Crash crash = Crash.PLAIN;
-
     FailedCommits(InstanceParts parts, InstanceState state) {
         this.child = parts.child();
         this.ending = parts.ending();
@@ -50,7 +49,7 @@ final class FailedCommits {
 
     /** Can be called on any thread, but does nothing on another one, where a listener of a broker may call the child. */
     ChildTransaction begin(Child target) {
-        if (!thread.isCurrent()) {
+        if (!thread.isCurrent() || child.isTransactional()) {
             return ChildTransaction.NONE;
         }
         ChildChange copy = followsCommits() && !child.isDurable() ? copyOfState(target) : null;
@@ -102,11 +101,11 @@ final class FailedCommits {
     void ended(Throwable failure, boolean sent) {
         boolean known = failure.equals(reported);
         reported = null;
-        if (!known && crash == Crash.PLAIN && isFailedCommit(failure)) {
+        if (!known && ending.kind() == Crash.PLAIN && isFailedCommit(failure)) {
             failedInBean(failure);
         }
-        if (sent && crash == Crash.FAILED_COMMIT && failure instanceof Exception) {
-            crash = Crash.TAKEN_BACK;
+        if (sent && ending.kind() == Crash.FAILED_COMMIT && failure instanceof Exception) {
+            ending.regardAs(Crash.TAKEN_BACK);
         }
     }
 
@@ -127,13 +126,11 @@ final class FailedCommits {
 
     /** Takes back what a call of a durable child has changed, because its caller is going to repeat it. */
     void putOff(String why) {
-        crash = Crash.PUT_OFF;
-        ending.crash(new RetryLaterException(why));
+        ending.crash(new RetryLaterException(why), Crash.PUT_OFF);
     }
 
     private void takeBack(Throwable failure) {
-        crash = Crash.FAILED_COMMIT;
-        ending.crash(failure);
+        ending.crash(failure, Crash.FAILED_COMMIT);
     }
 
     private void warn(Throwable failure, String advice) {
@@ -148,21 +145,16 @@ final class FailedCommits {
 
     private boolean isFailedCommit(Throwable failure) {
         ChildFactory factory = child.maker.factory();
-        return factory != null && factory.isFailedCommit(failure);
+        return factory != null && !child.isTransactional() && factory.isFailedCommit(failure);
     }
 
     /** Called when an exception ends the instance. Returns the state from before a failed commit, for the next one. */
     @Nullable
     ChildChange crashed(Throwable failure) {
-        if (crash == Crash.PLAIN && (failure.equals(warned) || isFailedCommit(failure))) {
-            crash = Crash.FAILED_COMMIT;
+        if (ending.kind() == Crash.PLAIN && (failure.equals(warned) || isFailedCommit(failure))) {
+            ending.regardAs(Crash.FAILED_COMMIT);
         }
         return before;
-    }
-
-    /** Can be called on any thread. */
-    Crash crash() {
-        return crash;
     }
 
     private String name() {

@@ -186,12 +186,17 @@ final class InstanceState {
 
     /** The state and the receipts. Receipts that expire are no reason for a write, so they go with the next change. */
     ChildChange collect() {
-        byte[] state = withoutReceipts((Stateful<?>) child.get());
+        byte[] state = withoutReceipts();
         if (!Arrays.equals(state, last)) {
             pruneReceipts();
         }
         last = child.isDurable() ? state : null;
-        return ChildChange.ofState(state, onlyReceipts());
+        return withReceipts(state);
+    }
+
+    /** The receipts as they are now, with a state that was captured earlier. */
+    ChildChange withReceipts(byte[] state) {
+        return ChildChange.ofState(state.length == 0 ? null : state, onlyReceipts());
     }
 
     private void pruneReceipts() {
@@ -200,7 +205,11 @@ final class InstanceState {
         }
     }
 
-    private byte[] withoutReceipts(Stateful<?> stateful) {
+    /** Empty for a transactional child that is not stateful. */
+    private byte[] withoutReceipts() {
+        if (!(child.get() instanceof Stateful<?> stateful)) {
+            return new byte[0];
+        }
         byte[] newest = CapturedState.captureChecked(
                 stateful,
                 services.codec(),
@@ -216,7 +225,7 @@ final class InstanceState {
     /** For a comparison; null when the state cannot be captured, as may be the case before the first message. */
     byte @Nullable [] current() {
         try {
-            return withoutReceipts((Stateful<?>) child.get());
+            return withoutReceipts();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             return null;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +121,27 @@ public final class Mailbox {
         return call ? takenCall : next;
     }
 
+    /** Makes a polled message the next one again. */
+    void putBack(Delivery delivery) {
+        Reply refused;
+        synchronized (this) {
+            refused = isOpen() ? null : refusal;
+            if (refused == null) {
+                takenCall = null;
+                retain(delivery);
+                queue.addFirst(delivery);
+            }
+        }
+        if (refused != null) {
+            delivery.reply(refused);
+        }
+    }
+
+    /** Gives the same reply to all calls that wait, except those that a receipt may answer. */
+    public void answerCalls(Reply reply) {
+        removeIf(each -> each.hasCaller() && each.envelope().kind() != Envelope.Kind.INVOKE_ONCE, reply);
+    }
+
     /**
      * Replies to the call that was polled last, unless it has been answered. The child may never answer it, and without
      * a reply its sender could not send messages to the next instance.
@@ -133,13 +155,17 @@ public final class Mailbox {
 
     /** Refuses the messages whose senders have stopped waiting, and frees their memory. */
     public void refuseExpired(long nowNanos) {
-        List<Delivery> expired = new ArrayList<>();
+        removeIf(delivery -> delivery.isExpired(nowNanos), Reply.Refused.NOT_HERE);
+    }
+
+    private void removeIf(Predicate<Delivery> which, Reply reply) {
+        List<Delivery> removed = new ArrayList<>();
         synchronized (this) {
-            queue.removeIf(delivery -> delivery.isExpired(nowNanos) && expired.add(delivery));
+            queue.removeIf(delivery -> which.test(delivery) && removed.add(delivery));
         }
-        for (Delivery delivery : expired) {
+        for (Delivery delivery : removed) {
             release(delivery);
-            delivery.reply(Reply.Refused.NOT_HERE);
+            delivery.reply(reply);
         }
     }
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
@@ -13,6 +14,7 @@ import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -24,6 +26,10 @@ import org.slf4j.LoggerFactory;
 final class MessageHandling {
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
+
+    private static final Method ON_CALL = ChildMethods.ofChild("onCall", Object.class);
+    private static final Method ON_CAST = ChildMethods.ofChild("onCast", Object.class);
+    private static final Method ON_MESSAGE = ChildMethods.ofChild("onMessage", Object.class);
 
     private final InstanceParts parts;
     private final ChildObject child;
@@ -85,12 +91,48 @@ final class MessageHandling {
         }
 
         @Override
+        public @Nullable Method method() {
+            if (task != null) {
+                return task.method();
+            }
+            return switch (envelope.kind()) {
+                case CALL -> ON_CALL;
+                case CAST -> ON_CAST;
+                case SEND -> ON_MESSAGE;
+                case STREAM_SIGNAL -> null;
+                case INVOKE, INVOKE_ONCE, INVOKE_CAST, SUBSCRIBE -> invokedMethod();
+            };
+        }
+
+        private @Nullable Method invokedMethod() {
+            try {
+                return ChildMethods.of(child.get().getClass()).find(decoded());
+            } catch (Throwable e) {
+                return null; // admit refuses the message
+            }
+        }
+
+        private Object decoded() {
+            if (message == null) {
+                message = task != null
+                        ? task
+                        : Objects.requireNonNull(
+                                envelope.payload().value(services.codec()), "the decoded message is null");
+            }
+            return message;
+        }
+
+        @Override
+        public void putBack() {
+            parts.mailbox().putBack(delivery);
+        }
+
+        @Override
         public Admission admit() {
             Object read = read();
             if (read == null) {
                 return Admission.SKIPPED;
             }
-            message = read;
             OnceCalls.Verdict verdict = once.admit(delivery, read);
             if (verdict instanceof OnceCalls.Answered answered) {
                 reply = answered.reply();
@@ -108,10 +150,7 @@ final class MessageHandling {
         /** Also gives the thread the sender's context. Null when the message is refused. */
         private @Nullable Object read() {
             try {
-                Object read = task != null
-                        ? task
-                        : Objects.requireNonNull(
-                                envelope.payload().value(services.codec()), "the decoded message is null");
+                Object read = decoded();
                 leaveContext = services.calls().contexts().restore(envelope.headers());
                 return read;
             } catch (Throwable e) {
@@ -195,6 +234,33 @@ final class MessageHandling {
                 Thrown copy = task != null ? null : services.calls().writer().write(thrown);
                 conclude(Reply.Failed.of(thrown, isCrash, refused, copy));
             }
+        }
+
+        /** The sender repeats a call that has a receipt. Another call runs at most once, so its caller decides. */
+        @Override
+        public void setBack(Setback setback) {
+            String why = "child '" + child.name + "' on node '"
+                    + services.node().get().name() + "' " + setback.why();
+            failure = new RetryLaterException(why);
+            if (receipt != null) {
+                once.cancel(receipt);
+            }
+            if (envelope.kind().isAnswered()) {
+                reply = receipt != null || setback.mayHaveCommitted()
+                        ? new Reply.Lost(why)
+                        : Reply.Failed.of(failure, false);
+            }
+        }
+
+        @Override
+        public boolean notBegun(Setback setback) {
+            setBack(setback);
+            if (delivery.hasCaller()) {
+                send(Objects.requireNonNull(reply));
+            } else {
+                putBack(); // nobody would repeat it
+            }
+            return !delivery.hasCaller();
         }
 
         /** The receipt is complete before the turn's change is collected. */

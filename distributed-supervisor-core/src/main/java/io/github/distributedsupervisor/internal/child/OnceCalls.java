@@ -237,6 +237,12 @@ final class OnceCalls {
         return reply;
     }
 
+    /** Forgets a call that has had no effect. */
+    void cancel(Begun call) {
+        running.remove(call.id);
+        state.receipts().cancel(call.id);
+    }
+
     private boolean isAsBefore(Begun call) {
         return !parts.ending().terminates() && Arrays.equals(call.state, state.current());
     }

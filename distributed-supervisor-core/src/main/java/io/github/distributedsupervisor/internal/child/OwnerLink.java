@@ -38,6 +38,14 @@ final class OwnerLink {
         return owner().save(process, change, confirmation);
     }
 
+    CompletableFuture<HeldRecord> hold() {
+        return owner().hold(process);
+    }
+
+    void setBack(String why) {
+        owner().setBack(process, why);
+    }
+
     Map<String, Long> reminders() {
         return owner().reminders(process);
     }

@@ -162,7 +162,13 @@ final class ProcessContext implements ChildContext {
     /** Sets a reminder, or cancels it when {@code due} is null. */
     private void plan(String reminder, @Nullable Long due) {
         requireOwnThread(due == null ? "cancelReminder" : "remind");
-        ChildChange atOnce = reminders.plan(reminder, due, parts.child().isDurable() && hasNewDefaults() && !stopping);
+        boolean transactional = parts.child().isTransactional();
+        if (transactional && stopping && parts.ending().crashed()) {
+            throw new IllegalStateException(
+                    "child '" + name() + "' must not change a reminder after its turn was rolled back");
+        }
+        boolean withTurn = transactional || (parts.child().isDurable() && hasNewDefaults());
+        ChildChange atOnce = reminders.plan(reminder, due, withTurn && !stopping);
         if (!atOnce.isEmpty()) {
             waits.confirmed("reminder '" + reminder + "'", turns.saveAhead(atOnce));
         }

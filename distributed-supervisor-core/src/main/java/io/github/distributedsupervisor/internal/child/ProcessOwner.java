@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -48,4 +49,17 @@ public interface ProcessOwner {
 
     /** A saved state could not be read. The text says what the child does instead. */
     void stateUnreadable(RunningChild process, String why);
+
+    /** Throws an exception when a transactional child may not start here now. */
+    Transactions transactions();
+
+    /** Completes when the earlier changes are written, or fails when the instance was replaced. */
+    CompletableFuture<HeldRecord> hold(RunningChild process);
+
+    /** A conflict or an outage has kept a turn from its commit, or has left its outcome unknown. */
+    void setBack(RunningChild process, String why);
+
+    /** Why no transaction could commit now; null when it may. */
+    @Nullable
+    String outage();
 }

@@ -99,6 +99,16 @@ final class Reminders {
         runningDue = again;
     }
 
+    /** Whether a turn has set or cancelled another reminder than the one that runs. */
+    boolean anyPlanned() {
+        return !changed.isEmpty();
+    }
+
+    /** Like {@link #take}, for a turn that was rolled back. Its run has ended all the same. */
+    ChildChange takeEndOfRun() {
+        return ChildChange.ofRuns(Map.of(), take().endOfRun());
+    }
+
     /** Hands the changes over to a commit. */
     ChildChange take() {
         if (!anyUncommitted()) {

@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.lang.reflect.Method;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,7 +16,10 @@ final class RunHandling {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunHandling.class);
 
+    private static final Method ON_SCHEDULE = ChildMethods.ofChild("onSchedule", Due.class);
+
     private final InstanceParts parts;
+    private final ChildTimers timers;
     private final Reminders reminders;
     private final Crashes crashes;
     private final FailedCommits commits;
@@ -22,7 +27,8 @@ final class RunHandling {
     /** The last run that threw an exception. */
     private RunningChild.@Nullable DueRun interrupted;
 
-    RunHandling(InstanceParts parts, Reminders reminders, Crashes crashes, FailedCommits commits) {
+    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders, Crashes crashes, FailedCommits commits) {
+        this.timers = timers;
         this.parts = parts;
         this.reminders = reminders;
         this.crashes = crashes;
@@ -38,10 +44,21 @@ final class RunHandling {
 
         private final RunningChild.DueRun due;
         private final long firedAt;
+        private ChildChange.@Nullable EndOfRun end;
 
         Run(RunningChild.DueRun due, long firedAt) {
             this.due = due;
             this.firedAt = firedAt;
+        }
+
+        @Override
+        public Method method() {
+            return ON_SCHEDULE;
+        }
+
+        @Override
+        public void putBack() {
+            timers.now(() -> workFor(due));
         }
 
         @Override
@@ -97,8 +114,33 @@ final class RunHandling {
             }
         }
 
+        @Override
+        public void setBack(Setback setback) {
+            reminders.runEnded(null);
+        }
+
+        @Override
+        public boolean notBegun(Setback setback) {
+            reminders.runEnded(null);
+            due.notDone();
+            return false;
+        }
+
+        @Override
+        public void takenBack(Throwable crash) {
+            end = null;
+        }
+
+        @Override
+        public void finished() {
+            if (end != null) {
+                due.report(end);
+            }
+        }
+
         private ChildChange.@Nullable EndOfRun end(@Nullable String problem) {
-            return due.ended(firedAt, problem, parts.ending().terminates() ? null : reminders.again());
+            end = due.ended(firedAt, problem, parts.ending().terminates() ? null : reminders.again());
+            return end;
         }
 
         /**

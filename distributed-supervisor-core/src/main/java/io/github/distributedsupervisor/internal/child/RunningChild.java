@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.time.Duration;
 import java.util.Set;
@@ -84,6 +85,16 @@ public interface RunningChild {
     /** Whether its answers wait for the save of its state. */
     default boolean isDurable() {
         return false;
+    }
+
+    /** Known once its object is made. Any thread. */
+    default boolean isTransactional() {
+        return false;
+    }
+
+    /** The answer that {@code onStart} of a transactional child has thrown; null if it has not. Any thread. */
+    default Reply.@Nullable Failed answerOfStart() {
+        return null;
     }
 
     /** Whether such a save is under way. Any thread. */
@@ -174,6 +185,9 @@ public interface RunningChild {
          * @return what the child must save; null when the run was put off, and stays planned
          */
         ChildChange.@Nullable EndOfRun ended(long firedAt, @Nullable String failure, @Nullable Long again);
+
+        /** Tells the listeners of an end that the child is going to save, or has committed. */
+        default void report(ChildChange.EndOfRun end) {}
 
         /**
          * Called when the run was no longer planned or was interrupted. If it is still planned, it is repeated, perhaps

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the turns of one instance. A turn is one message, timer, run, merge or background step, and {@link #take} shows
- * it from top to bottom: admit it, run it, collect its change, commit that, and release its answer. Nothing here blocks.
+ * it from top to bottom: admit it, run it, collect its change, commit that, and release its answer. Only a transaction blocks.
  * Used on the child's thread only, except where noted.
  */
 final class Turns {
@@ -34,6 +35,9 @@ final class Turns {
     private final ProcessServices services;
     private final HeldAnswers held;
     private volatile CommitPolicy policy;
+
+    /** The policy if the child is transactional. */
+    private volatile @Nullable TransactionalCommits transactional;
 
     /** The turns that wait for a stage. Created on first use, because most children answer at once. */
     private Set<Work> open = Set.of();
@@ -66,19 +70,32 @@ final class Turns {
     /** Called before the first turn, when the class of the child is known. */
     void commitBy(CommitPolicy newPolicy) {
         policy = newPolicy;
+        transactional = newPolicy instanceof TransactionalCommits commits ? commits : null;
     }
 
     // ---- one turn
 
     void take(Work work) {
+        TransactionalCommits commits = transactional;
+        if (commits != null && !commits.mayBegin(work.method())) {
+            work.putBack();
+            return;
+        }
         CurrentChild current = enter(work);
         try {
             switch (work.admit()) {
-                case RUN -> run(work);
+                case RUN -> {
+                    if (commits == null || begin(work, commits)) {
+                        run(work);
+                    }
+                }
                 case ANSWERED -> finish(work);
                 case SKIPPED -> {}
             }
         } finally {
+            if (commits != null) {
+                commits.end();
+            }
             current.leave();
             work.left();
         }
@@ -96,7 +113,11 @@ final class Turns {
         try {
             result = work.run();
             if (result instanceof CompletionStage<?> stage) {
-                keepOpen(work, stage.toCompletableFuture());
+                CompletableFuture<?> future = stage.toCompletableFuture();
+                if (!future.isDone()) {
+                    requireNoTransaction("return an answer that is completed later");
+                }
+                keepOpen(work, future);
                 return;
             }
         } catch (Throwable e) {
@@ -114,20 +135,36 @@ final class Turns {
                 return;
             }
         } else {
-            boolean isCrash = work.isCrash(failure);
-            if (isCrash) {
-                ending.crash(failure);
-            }
-            work.threw(failure, isCrash);
+            failed(work, failure);
         }
-        finish(work);
+        TransactionalCommits commits = transactional;
+        if (commits != null && commits.hasTransaction()) {
+            finishTransaction(work, failure, commits);
+        } else {
+            finish(work);
+        }
+    }
+
+    private void failed(Work work, Throwable failure) {
+        boolean isCrash = work.isCrash(failure);
+        TransactionalCommits commits = transactional;
+        Setback setback = commits == null ? null : commits.setbackOf(failure, isCrash);
+        if (setback != null) {
+            ending.crash(failure, Crash.SETBACK);
+            work.setBack(setback);
+            return;
+        }
+        if (isCrash) {
+            ending.crash(failure);
+        }
+        work.threw(failure, isCrash);
     }
 
     private void finish(Work work) {
         Throwable crash = ending.failure();
         if (crash != null && policy.savesState()) {
             work.takenBack(crash);
-        } else if (work.commits()) {
+        } else if (work.commits() || transactional != null) { // a rollback must find no earlier change
             commitAndRelease(work);
         }
         work.finished();
@@ -143,6 +180,10 @@ final class Turns {
             work.notCaptured(e);
             return;
         }
+        release(work, commit);
+    }
+
+    private void release(Work work, CompletableFuture<Checkpoint> commit) {
         HeldAnswers.Answer answer = work.answer();
         if (answer != null) {
             held.releaseAfter(commit, answer);
@@ -161,10 +202,106 @@ final class Turns {
         return commit;
     }
 
+    // ---- a turn in a transaction
+
+    /** Returns whether the work may run. */
+    private boolean begin(Work work, TransactionalCommits commits) {
+        Setback setback = commits.begin(work.method());
+        if (setback != null) {
+            if (work.notBegun(setback)) {
+                commits.queue.pause();
+            }
+            work.finished();
+        }
+        return setback == null;
+    }
+
+    /** @param failure what the method has thrown */
+    private void finishTransaction(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
+        if (commits.mayCommit(failure)) {
+            commitTransaction(work, commits);
+        } else {
+            commits.rollBack();
+            boolean unchanged = !ending.isRequested() && !reminders.anyPlanned() && commits.hasStateOfBefore();
+            Throwable cause = failure != null ? failure : new SupervisorException("its transaction was rolled back");
+            afterRollback(work, unchanged ? null : cause, commits);
+        }
+        work.finished();
+    }
+
+    private void commitTransaction(Work work, TransactionalCommits commits) {
+        CompletableFuture<Checkpoint> commit;
+        try {
+            commit = commits.commitTransaction(this::collectAll);
+        } catch (Throwable e) {
+            boolean notCaptured = ending.crashed();
+            failed(work, e);
+            if (!notCaptured && ending.crashed() && ending.kind() == Crash.PLAIN && e instanceof Exception) {
+                Delivery delivery = work.delivery();
+                ending.regardAs(delivery != null && delivery.task() == null ? Crash.TAKEN_BACK : Crash.FAILED_COMMIT);
+            }
+            afterRollback(work, e, commits);
+            return;
+        }
+        termination = ending.isTerminationDecided() ? commit : termination;
+        release(work, commit);
+    }
+
+    private ChildChange collectAll() {
+        try {
+            ChildChange change = collect(true);
+            return ending.terminates() ? change.then(ChildChange.ofTermination(state.onlyReceipts())) : change;
+        } catch (RuntimeException | Error e) {
+            ending.crash(e);
+            throw e;
+        }
+    }
+
+    /**
+     * An answer keeps its receipt and ends its run, so that it is not repeated with another result.
+     *
+     * @param changedBy null when the instance is as before, and may go on
+     */
+    private void afterRollback(Work work, @Nullable Throwable changedBy, TransactionalCommits commits) {
+        Throwable crash = ending.failure();
+        if (crash != null) {
+            work.takenBack(crash);
+            return;
+        }
+        if (changedBy != null) {
+            ending.crash(changedBy, Crash.ROLLED_BACK);
+        }
+        release(work, commit(commits.receiptsAlone().then(reminders.takeEndOfRun())));
+    }
+
+    /** Throws an exception for something that a rollback could not take back. */
+    void requireNoTransaction(String what) {
+        TransactionalCommits commits = transactional;
+        if (commits != null && commits.hasTransaction()) {
+            throw new IllegalStateException("child '" + child.name + "' must not " + what
+                    + " from a method with @Transactional, whose turn commits as a whole when the method ends");
+        }
+    }
+
+    /** Whether the next turn waits for a save or for a connection. Can be called on any thread. */
+    boolean waitForTransaction() {
+        TransactionalCommits commits = transactional;
+        return commits != null && commits.queue.waits();
+    }
+
+    /** Called when the child gives its thread back. */
+    void rest() {
+        TransactionalCommits commits = transactional;
+        if (commits != null) {
+            commits.queue.release();
+        }
+    }
+
     // ---- commits outside the end of a turn
 
     /** Commits the state and all else that the child has changed so far. */
     CompletableFuture<Checkpoint> checkpoint() {
+        requireNoTransaction("call checkpoint()");
         return commit(collect(true));
     }
 
@@ -182,6 +319,9 @@ final class Turns {
      * the child could come back after the loss of its node, although its caller was told that it has ended.
      */
     CompletableFuture<Checkpoint> commitTermination() {
+        if (ending.isTerminationDecided()) {
+            return termination(); // a transaction has committed it
+        }
         ending.decideTermination();
         CompletableFuture<Checkpoint> awaited = termination();
         var unused = commit(reminders.take().then(ChildChange.ofTermination(state.onlyReceipts())))

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,14 @@ interface Work {
         return null;
     }
 
+    /** The method of the child that it calls; null for none. Only a transactional child asks, before {@link #admit}. */
+    default @Nullable Method method() {
+        return null;
+    }
+
+    /** Called instead of {@link #admit} when its transaction must wait. It is then the next of its kind again. */
+    default void putBack() {}
+
     default Admission admit() {
         return Admission.RUN;
     }
@@ -39,7 +48,15 @@ interface Work {
 
     default void threw(Throwable failure, boolean isCrash) {}
 
-    /** Called instead of the two above when the instance stops while the turn is open. */
+    /** Called instead of {@link #threw} when a conflict or an outage has taken the turn back. */
+    default void setBack(Setback setback) {}
+
+    /** Called instead of {@link #run} when its transaction could not begin. Returns whether it was put back. */
+    default boolean notBegun(Setback setback) {
+        return false;
+    }
+
+    /** Called instead of {@link #returned} when the instance stops while the turn is open. */
     default void cutShort() {}
 
     /** False when its changes are committed together with those of a later turn. */

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.Transport;
@@ -64,6 +65,7 @@ public final class CoordinatorClient {
 
     /** @param remote sends the first attempt, on the calling thread, if the coordinator is another node */
     <R extends ChildRequest.Named> CompletableFuture<NodeReply> ask(R request, Duration timeout, Sender<R> remote) {
+        CurrentChild.requireNoTransaction(request.name(), false);
         CompletableFuture<NodeReply> result = untilClosed(new CompletableFuture<>());
         if (!result.isDone()) {
             new Asking<>(request, Time.SYSTEM.millis() + timeout.toMillis(), result).attempt(remote);

@@ -23,8 +23,17 @@ final class FormatAgreement {
     /** The same for a cluster whose rows own the children. */
     static final String RECORDS = "cluster.records";
 
-    /** What this node announces. Format 8 has receipts and escaped ids, and the values of format 7. */
-    static final int NEWEST = 8;
+    /** Keeps version 0.3 out, once a transactional child has started. */
+    static final String TRANSACTIONS = "transactions";
+
+    /** Has receipts and escaped ids, and the values of format 7. */
+    private static final int WITH_RECEIPTS = 8;
+
+    /** What this node announces. Format 9 has transactional children. */
+    static final int NEWEST = 9;
+
+    private static final String TRANSACTIONS_LINE =
+            TRANSACTIONS + "=in use (versions before 0.4 cannot join this cluster)\n";
 
     private static final String ENTITIES_LINE = ENTITIES + "=in use (versions before 0.3 cannot join this cluster)\n";
 
@@ -34,6 +43,7 @@ final class FormatAgreement {
 
     private volatile boolean reached;
     private volatile boolean usesEntities;
+    private volatile boolean usesTransactions;
 
     boolean isReached() {
         return reached;
@@ -52,6 +62,9 @@ final class FormatAgreement {
     synchronized void heard(Announcement other) {
         if (other.settings().contains(ENTITIES_LINE)) {
             usesEntities = true;
+        }
+        if (other.settings().contains(TRANSACTIONS_LINE)) {
+            usesTransactions = true;
         }
         if (reached && isEarlierAndTakesPart(other)) {
             reached = false;
@@ -72,20 +85,38 @@ final class FormatAgreement {
         return settings
                 + (reached ? LINE : "")
                 + (usesEntities ? ENTITIES_LINE : "")
+                + (usesTransactions ? TRANSACTIONS_LINE : "")
                 + (rowsOwn ? RECORDS + "=database (versions before 0.3 cannot join this cluster)\n" : "");
     }
 
     /** Names a node that does not read format 8. If there is none, returns null, and keeps such nodes out from now on. */
     @Nullable
     String useFormat8(Collection<Announcement> others) {
+        String why = whoLacks(WITH_RECEIPTS, usesEntities, others);
+        if (why == null) {
+            usesEntities = true;
+        }
+        return why;
+    }
+
+    /** The same for format 9. */
+    @Nullable
+    String useFormat9(Collection<Announcement> others) {
+        String why = whoLacks(NEWEST, usesTransactions, others);
+        if (why == null) {
+            usesTransactions = true;
+        }
+        return why;
+    }
+
+    private static @Nullable String whoLacks(int format, boolean inUse, Collection<Announcement> others) {
         for (Announcement other : others) {
-            boolean keptOut = usesEntities && other.state() == NodeState.ABSENT;
-            if (other.format() < NEWEST && !keptOut) {
+            boolean keptOut = inUse && other.state() == NodeState.ABSENT;
+            if (other.format() < format && !keptOut) {
                 return "node '" + LogText.of(other.name())
                         + "' has an earlier version of this library. Upgrade all nodes first";
             }
         }
-        usesEntities = true;
         return null;
     }
 }

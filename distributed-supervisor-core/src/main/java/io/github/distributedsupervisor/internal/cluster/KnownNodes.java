@@ -209,6 +209,11 @@ final class KnownNodes {
         return format.useFormat8(others.values());
     }
 
+    @Nullable
+    String useFormat9() {
+        return format.useFormat9(others.values());
+    }
+
     /** Counts children that were assigned to a node, until that node announces its own number. */
     void placed(String node, int count) {
         placed.merge(node, count, Integer::sum);

@@ -133,6 +133,11 @@ public class NodeDirectory {
         return known.useFormat8();
     }
 
+    /** See {@link FormatAgreement#useFormat9}. */
+    public @Nullable String useFormat9() {
+        return known.useFormat9();
+    }
+
     /** Whether a node has announced that it knows the operation for several messages. */
     public boolean readsBatches(String node) {
         Announcement announcement = known.of(node);

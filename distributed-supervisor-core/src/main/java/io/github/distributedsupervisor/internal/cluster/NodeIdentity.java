@@ -68,6 +68,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
         all.removeAll(Set.of(
                 FormatAgreement.SETTING,
                 FormatAgreement.ENTITIES,
+                FormatAgreement.TRANSACTIONS,
                 FormatAgreement.RECORDS)); // meant for earlier versions
         return all.stream()
                 .map(setting -> new Difference(

@@ -5,7 +5,9 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.Confirmation;
+import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.Delivery;
+import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -21,10 +23,13 @@ import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +62,7 @@ public class ChildHost implements ProcessOwner {
     private final ChildLife life;
     private final ChildStops stops;
     private final StuckChildren stuck = new StuckChildren();
+    private final LimitedWarnings setbacks;
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
 
@@ -66,6 +72,7 @@ public class ChildHost implements ProcessOwner {
         this.records = parts.records();
         this.children = new HostedChildren(new ChildCatalog(parts.node(), records::sleeping));
         this.time = parts.time();
+        this.setbacks = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());
         this.dueRuns = new DueRuns(
@@ -300,7 +307,9 @@ public class ChildHost implements ProcessOwner {
     /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = children.of(process);
-        if (child != null && !child.leaving()) {
+        if (process.crash() == Crash.ROLLED_BACK) {
+            LOG.debug("child '{}' continues from its last commit", process.name(), LogText.of(thrown));
+        } else if (child != null && !child.leaving() && process.crash() != Crash.SETBACK) {
             LOG.warn("child '{}' crashed{}", child.name, process.crash().advice(thrown), LogText.of(thrown));
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
@@ -317,6 +326,29 @@ public class ChildHost implements ProcessOwner {
         return child == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
                 : child.writer.save(process, change, confirmation);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return records.transactions();
+    }
+
+    @Override
+    public CompletableFuture<HeldRecord> hold(RunningChild process) {
+        HostedChild child = children.find(process.name());
+        return child == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("this instance has left the node"))
+                : child.writer.hold(process);
+    }
+
+    @Override
+    public void setBack(RunningChild process, String why) {
+        setbacks.warn("child '" + process.name() + "' " + why);
+    }
+
+    @Override
+    public @Nullable String outage() {
+        return records.outage();
     }
 
     private final class AfterWrites implements ChildWriter.Listener {

@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -152,7 +153,7 @@ final class ChildLife {
     /** Its {@code onStart} has returned. */
     void started(HostedChild child) {
         RunningChild process = child.process();
-        write(child, record -> record.running(time.epochMillis()), () -> {
+        write(child, record -> record.running(time.epochMillis()).transactional(process.isTransactional()), () -> {
             if (child.leaving()) {
                 return; // it is being stopped
             }
@@ -193,12 +194,18 @@ final class ChildLife {
         if (child.leaving()) {
             return; // the running stop does the rest
         }
+        Reply.Failed answer = child.process().answerOfStart();
         if (thrown instanceof ChildDeclinedException) {
             LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
             remove(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
+        } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {
+            removeUnwanted(child, failure, answer);
         } else if (CrashRestarts.repeatsStart(child.record(), thrown)) {
             LOG.warn("child '{}' failed to start again: {}", child.name, failure.summary());
-            restart(child, restarts.counted(child.record(), failure, child.ends(time.millis())), failure);
+            if (answer != null) {
+                child.mailbox.answerCalls(answer);
+            }
+            restart(child, failure);
         } else {
             remove(child, failure, NodeReply.failed(failure));
         }
@@ -209,10 +216,9 @@ final class ChildLife {
         if (child.leaving()) {
             // the running stop does the rest, unless it is given up
             child.endsWhileLeaving(() -> ended(child, reason, failure));
-        } else if (failure != null && !child.process().crash().counts()) {
-            restart(child, restarts.uncounted(child.record(), failure, child.ends(time.millis())), failure);
-        } else if (RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
-            restart(child, restarts.counted(child.record(), failure, child.ends(time.millis())), failure);
+        } else if ((failure != null && !child.process().crash().counts())
+                || RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
+            restart(child, failure);
         } else {
             remove(child, failure, NodeReply.RETRY);
         }
@@ -222,7 +228,31 @@ final class ChildLife {
         leave(child, departures.ownEnd(failure), removed -> child.answerStart(toStarters));
     }
 
-    private void restart(HostedChild child, CrashRestarts.Decision decision, @Nullable ChildFailure failure) {
+    /** Its {@code onStart} has thrown an answer, such as for an unknown id. Only the row of an earlier child stays. */
+    private void removeUnwanted(HostedChild child, ChildFailure failure, Reply.Failed answer) {
+        ChildRecord record = child.record();
+        NodeReply reply = NodeReply.answered(failure, answer, record.state() != null);
+        if (record.established() || record.transactional() || record.state() != null) {
+            remove(child, failure, reply);
+            return;
+        }
+
+        leave(child, departures.ownEnd(failure), removed -> {
+            Consumer<NodeReply> starters = child.takeStartWaiters();
+            var unused = parts.records()
+                    .erase(child.record())
+                    .whenCompleteAsync(
+                            (erased, unknown) -> {
+                                children.neverRan(record);
+                                starters.accept(reply);
+                            },
+                            control);
+        });
+    }
+
+    private void restart(HostedChild child, @Nullable ChildFailure failure) {
+        CrashRestarts.Decision decision =
+                restarts.decide(child.record(), child.process().crash(), failure, child.ends(time.millis()));
         if (decision.quarantine()) {
             quarantine(child, decision.history());
             return;
@@ -429,6 +459,9 @@ final class ChildLife {
             }
             case REPLACEMENT -> {
                 forget(child, null);
+                if (child.isTransactional()) {
+                    parts.records().letGo(child.record());
+                }
                 parts.node().replacedHasLeft(child.name);
             }
         }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.HostedChild.Stage;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.util.Arrays;
 import java.util.UUID;
@@ -136,13 +137,32 @@ public final class ChildStops {
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
-            String target = child.is(Stage.RUNNING) && child.process().isDurable()
-                    ? view.placementOf(child.record().spec())
-                    : null;
-            if (target != null && !target.equals(view.self())) {
+            boolean needsDatabase = child.isTransactional()
+                    || (child.is(Stage.RUNNING) && child.process().isDurable());
+            String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
+            if (target == null || target.equals(view.self())) {
+                continue;
+            }
+            if (child.isTransactional()) {
+                stopWithoutWrite(child); // its hand-off would wait for the database
+            } else {
                 child.process().giveUpCheckpoint(); // its stop would wait for the save
                 release(child.name, child.record().incarnation(), target, false, NO_REPLY);
             }
+        }
+    }
+
+    /** Stops the instance of a transactional child whose last commit the database has lost. */
+    public void stopOutdated(ChildRecord outdated) {
+        HostedChild child = children.find(outdated.name());
+        if (child != null && child.record().incarnation() == outdated.incarnation()) {
+            stopWithoutWrite(child);
+        }
+    }
+
+    private void stopWithoutWrite(HostedChild child) {
+        if (child.writer.giveUp()) {
+            life.stopReplaced(child);
         }
     }
 

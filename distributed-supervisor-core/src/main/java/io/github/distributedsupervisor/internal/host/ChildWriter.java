@@ -2,18 +2,21 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.child.Confirmation;
+import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -74,13 +77,65 @@ final class ChildWriter {
     /** Whether the store has the record that the host has written last. Control thread only. */
     private boolean stored;
 
-    /** Whether the record is no longer this node's. Changed on the control thread only. */
+    /** Whether the record is no longer this node's. */
     private volatile boolean replaced;
 
     private sealed interface Write {}
 
     /** Runs on the control thread, and must end with {@link #next}. */
     private record ByHost(Runnable step) implements Write {}
+
+    /** Lets a transaction write the record. It begins by completing its future. */
+    private final class ByTransaction implements Write, HeldRecord {
+        final ByChild own;
+        final CompletableFuture<HeldRecord> begun = new CompletableFuture<>();
+        private @Nullable ChildRecord written;
+
+        ByTransaction(RunningChild process) {
+            this.own = new ByChild(process);
+        }
+
+        void begin() {
+            if (replaced || record.host() == null || !own.process.equals(instance)) {
+                begun.completeExceptionally(wasReplaced());
+                release();
+            } else if (!begun.complete(this)) {
+                release(); // the child no longer waits
+            }
+        }
+
+        @Override
+        public boolean write(ChildChange change, Transaction transaction) {
+            own.change = change;
+            written = Registry.resultOf(record, applied(change, record));
+            return transaction.write(RecordFormat.toStored(written));
+        }
+
+        @Override
+        public CompletableFuture<Checkpoint> committed() {
+            return services.records()
+                    .committed(record, Objects.requireNonNull(written))
+                    .handleAsync(
+                            (outcome, failure) -> {
+                                ended(own, Outcome.of(true, written));
+                                return Checkpoint.STORED;
+                            },
+                            Runnable::run);
+        }
+
+        @Override
+        public void release() {
+            next(false);
+        }
+
+        @Override
+        public void giveUp() {
+            if (ChildWriter.this.giveUp()) {
+                onControl(() -> services.listener().replaced(own.process));
+            }
+            release();
+        }
+    }
 
     /** The changes of some turns. It takes further ones until it begins. */
     private static final class ByChild implements Write {
@@ -124,7 +179,8 @@ final class ChildWriter {
     private synchronized List<ChildChange> unwritten() {
         List<ChildChange> changes = new ArrayList<>(2);
         for (Write write : writes == null ? List.<Write>of() : writes) {
-            if (write instanceof ByChild own && !own.change.isEmpty()) {
+            Write ofChild = write instanceof ByTransaction held ? held.own : write;
+            if (ofChild instanceof ByChild own && !own.change.isEmpty()) {
                 changes.add(own.change);
             }
         }
@@ -171,11 +227,31 @@ final class ChildWriter {
         return confirmed;
     }
 
+    /** See {@link ProcessOwner#hold}. */
+    CompletableFuture<HeldRecord> hold(RunningChild process) {
+        ByTransaction write = new ByTransaction(process);
+        if (add(write)) {
+            write.begin();
+        }
+        return write.begun;
+    }
+
+    /** Lets no further write begin. Returns true only the first time. */
+    synchronized boolean giveUp() {
+        boolean first = !replaced;
+        replaced = true;
+        return first;
+    }
+
     private void begin(ByChild write) {
         if (record.host() == null) { // only code that has ignored its stop can come so late
             fail(write);
         } else {
-            attempt(record, before -> applied(write.change, before), Runnable::run, outcome -> ended(write, outcome));
+            attempt(
+                    record,
+                    before -> applied(write.change, before).transactional(write.process.isTransactional()),
+                    Runnable::run,
+                    outcome -> ended(write, outcome));
         }
     }
 
@@ -296,8 +372,7 @@ final class ChildWriter {
      */
     void afterFencing(UnaryOperator<ChildRecord> update, Predicate<ChildRecord> saves) {
         inTurn(() -> {
-            if (!replaced) {
-                replaced = true;
+            if (giveUp()) {
                 ChildRecord released = Registry.resultOf(record, update.apply(record));
                 recorded(saves.test(released) ? released : null);
             }
@@ -342,6 +417,8 @@ final class ChildWriter {
         }
         if (next instanceof ByChild own) {
             begin(own);
+        } else if (next instanceof ByTransaction held) {
+            held.begin();
         } else if (next instanceof ByHost host && onControl) {
             host.step().run();
         } else if (next instanceof ByHost host) {
@@ -402,14 +479,13 @@ final class ChildWriter {
             attempt(null, update, services.control(), end);
         } else {
             RunningChild running = instance;
-            if (!replaced && running != null) {
+            if (giveUp() && running != null) {
                 LOG.warn(
                         "another node has changed the record of child '{}', so the child stops here: {}",
                         record.name(),
                         current);
                 services.listener().replaced(running);
             }
-            replaced = true;
             end.accept(outcome);
         }
     }

@@ -5,9 +5,12 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
+import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import io.github.distributedsupervisor.internal.records.RestartHistory;
+import io.github.distributedsupervisor.internal.records.SpecNotes;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.Time;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,9 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     /** Slows a child down that sends itself a failing message in {@code onStart}. */
     private static final long SHORTEST_LIFE_MILLIS = 50;
 
+    private static final long SETBACK_MILLIS = 1_000;
+    private static final int MOST_SETBACKS = 6;
+
     /** The new history of the child, and whether it goes into quarantine or restarts after a delay. */
     record Decision(RestartHistory history, boolean quarantine, long delayMillis) {}
 
@@ -28,10 +34,29 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     static boolean repeatsStart(ChildRecord record, Throwable thrown) {
         return record.established()
                 && (record.spec().restart() != Restart.TEMPORARY
+                        || record.transactional()
                         || thrown instanceof ChildStateUnreadableException); // its state must be kept
     }
 
-    Decision counted(ChildRecord record, @Nullable ChildFailure failure, long ranMillis) {
+    /** Whether its removal would lose a state, planned runs, or a spec that no message brings back. */
+    static boolean hasMuchToLose(ChildRecord record) {
+        return record.established()
+                && (ReceiptFrame.stateOf(record.state()) != null
+                        || record.spec().notes().origin() != SpecNotes.Origin.TEMPLATE
+                        || !record.spec().runs().isEmpty());
+    }
+
+    /** @param failure null after a normal stop */
+    Decision decide(ChildRecord record, Crash crash, @Nullable ChildFailure failure, long ranMillis) {
+        if (failure == null || crash.counts()) {
+            return counted(record, failure, ranMillis);
+        }
+        return crash == Crash.SETBACK
+                ? afterSetback(record, failure, ranMillis)
+                : uncounted(record, failure, ranMillis);
+    }
+
+    private Decision counted(ChildRecord record, @Nullable ChildFailure failure, long ranMillis) {
         RestartIntensity intensity = record.spec().intensity();
         int failures = RestartDelay.failuresAfter(backOff, record.history().failures(), ranMillis);
         RestartHistory history = record.history().restarted(failures, failure, intensity, time.epochMillis());
@@ -42,9 +67,21 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     }
 
     /** For a failure that callers can cause as often as they like. */
-    Decision uncounted(ChildRecord record, ChildFailure failure, long ranMillis) {
+    private Decision uncounted(ChildRecord record, ChildFailure failure, long ranMillis) {
+        RestartHistory history = record.history();
         return new Decision(
-                record.history().restartedUncounted(failure), false, Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis));
+                history.restartedUncounted(history.failures(), failure),
+                false,
+                Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis));
+    }
+
+    /** The delay grows while each instance fails at once. It stays short, because callers wait for the child. */
+    private Decision afterSetback(ChildRecord record, ChildFailure failure, long ranMillis) {
+        int failures =
+                ranMillis > SETBACK_MILLIS ? 1 : Math.min(record.history().failures() + 1, MOST_SETBACKS);
+        long delay = RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), failures);
+        return new Decision(
+                record.history().restartedUncounted(failures, failure), false, Math.min(delay, SETBACK_MILLIS));
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

@@ -232,8 +232,13 @@ public final class DueRuns {
                 return null;
             }
             PastRun past = new PastRun(run.next(), firedAt, runs.time.epochMillis(), failure);
-            runs.onControl(this, () -> runs.events.ran(child, run.name(), past));
+
             return new ChildChange.EndOfRun(run, past, again, runs.announces(child));
+        }
+
+        @Override
+        public void report(ChildChange.EndOfRun end) {
+            runs.onControl(this, () -> runs.events.ran(child, run.name(), end.past()));
         }
 
         @Override

@@ -247,9 +247,18 @@ public final class HostedChild {
     }
 
     void answerStart(NodeReply reply) {
+        takeStartWaiters().accept(reply);
+    }
+
+    Consumer<NodeReply> takeStartWaiters() {
         List<Consumer<NodeReply>> waiters = startWaiters;
         startWaiters = List.of();
-        waiters.forEach(waiter -> waiter.accept(reply));
+        return reply -> waiters.forEach(waiter -> waiter.accept(reply));
+    }
+
+    /** Its record says so from the end of its first start. */
+    boolean isTransactional() {
+        return record().transactional() || process.isTransactional();
     }
 
     boolean isCurrent(RunningChild candidate) {

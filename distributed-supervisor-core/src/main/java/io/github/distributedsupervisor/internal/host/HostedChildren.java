@@ -72,6 +72,11 @@ final class HostedChildren {
         return pastInstances.contains(record);
     }
 
+    /** Lets a new child have the incarnation of one that has left no row. */
+    void neverRan(ChildRecord record) {
+        pastInstances.remove(record);
+    }
+
     /** Notes whether its current spec lets a child sleep. */
     void noteSleep(HostedChild child) {
         if (child.record().spec().passivateMillis() > 0 && !child.gone()) {

@@ -31,4 +31,8 @@ final class PastInstances {
         Long departed = incarnations.get(record.name());
         return departed != null && record.incarnation() <= departed;
     }
+
+    synchronized void remove(ChildRecord record) {
+        incarnations.remove(record.name(), record.incarnation());
+    }
 }

@@ -208,7 +208,7 @@ final class Channel {
             searching = false;
             if (found != null && (!found.exists() || found.refusal() != null)) {
                 int newer = found.exists() ? 0 : arrived;
-                if (!found.exists() && found.remains() == null) {
+                if (!found.exists() && found.remains() == null && found.answer() == null) {
                     waiting.stream().limit(Math.max(0, waiting.size() - newer)).forEach(Pending::foundNoReceipts);
                 }
                 for (int i = waiting.size() - newer; i > 0 && (creating || !waiting.element().creates); i--) {
@@ -227,7 +227,8 @@ final class Channel {
                 if (pending.repeatable != null && found != null) {
                     pending.repeatable.remains = found.remains();
                 }
-                finish(pending, null, ChannelFailures.unreachable(name, found));
+                Reply answer = found != null && pending.creates ? found.answer() : null;
+                finish(pending, answer, answer == null ? ChannelFailures.unreachable(name, found) : null);
             }
         }
     }

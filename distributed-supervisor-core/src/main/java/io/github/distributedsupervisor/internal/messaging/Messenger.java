@@ -301,6 +301,7 @@ public final class Messenger {
 
     private void send(String name, Pending pending, MessageObserver.@Nullable Sending sending) {
         try {
+            CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
             channels.whereabouts.requireAccess();
             calls.once().requireNodesFor(name, pending.repeatable != null);
             pending.creates = creates;
@@ -321,9 +322,9 @@ public final class Messenger {
             @Nullable RuntimeException failure,
             List<String> senders) {
         try {
-            Reply reply = given == null && repeatable != null
-                    ? repeatable.lastReply(call.message(), calls, codec, time.epochMillis())
-                    : given;
+            Reply kept =
+                    repeatable == null ? null : repeatable.lastReply(call.message(), calls, codec, time.epochMillis());
+            Reply reply = kept != null ? kept : given;
             if (reply instanceof Reply.Answer answered) {
                 answer.complete(answered.payload().value(codec));
                 return;

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
@@ -166,12 +167,18 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     private CompletableFuture<Found> wake(String name, boolean creates) {
-        return wake.apply(name, creates)
-                .thenComposeAsync(
-                        reply -> reply.status() == NodeReply.Status.NONE
-                                ? findRemains(name)
-                                : CompletableFuture.completedFuture(afterWake(name, reply)),
-                        Runnable::run);
+        return wake.apply(name, creates).thenComposeAsync(reply -> interpret(name, reply), Runnable::run);
+    }
+
+    private CompletableFuture<Found> interpret(String name, NodeReply reply) {
+        Reply.Failed thrown = reply.thrown();
+        if (thrown != null) {
+            return (reply.hasReceipts() ? findRemains(name) : CompletableFuture.completedFuture(Found.NOTHING))
+                    .thenApplyAsync(found -> found.answering(thrown), Runnable::run);
+        }
+        return reply.status() == NodeReply.Status.NONE
+                ? findRemains(name)
+                : CompletableFuture.completedFuture(afterWake(name, reply));
     }
 
     /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */

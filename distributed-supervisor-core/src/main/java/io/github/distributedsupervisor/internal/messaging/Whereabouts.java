@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -28,26 +29,36 @@ interface Whereabouts {
      * @param refusal why it accepts no messages, or null
      * @param delay why it has no node yet, for the exception of callers whose time runs out
      * @param remains the receipts in the tombstone of a child that has ended, or null
+     * @param answer what {@code onStart} has thrown instead of letting the child exist, or null
      */
     record Found(
-            boolean exists, @Nullable String node, @Nullable String refusal, String delay, byte @Nullable [] remains) {
+            boolean exists,
+            @Nullable String node,
+            @Nullable String refusal,
+            String delay,
+            byte @Nullable [] remains,
+            Reply.@Nullable Failed answer) {
         static final Found NOTHING = ended(null);
         static final Found ON_ITS_WAY = delayed("it is starting, moving or failing over");
 
         static Found ended(byte @Nullable [] remains) {
-            return new Found(false, null, null, "", remains);
+            return new Found(false, null, null, "", remains, null);
+        }
+
+        Found answering(Reply.Failed thrown) {
+            return exists ? this : new Found(false, null, null, "", remains, thrown);
         }
 
         static Found at(String node) {
-            return new Found(true, node, null, "", null);
+            return new Found(true, node, null, "", null, null);
         }
 
         static Found refused(String why) {
-            return new Found(true, null, why, "", null);
+            return new Found(true, null, why, "", null, null);
         }
 
         static Found delayed(String why) {
-            return new Found(true, null, null, why, null);
+            return new Found(true, null, null, why, null, null);
         }
     }
 }

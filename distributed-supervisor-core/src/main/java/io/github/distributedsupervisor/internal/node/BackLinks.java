@@ -136,6 +136,11 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     }
 
     @Override
+    public void stopOutdated(ChildRecord own) {
+        context().threads().control().execute(() -> parts.get().host().stops().stopOutdated(own));
+    }
+
+    @Override
     public boolean isCrowded() {
         return parts.get().host().stops().idle.isCrowded();
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnations incarnations by the names of children; other numbers in answers to COUNT, INSPECT and IF_LOST
  * @param announcement the state of the node that replies
  * @param answers with the status MANY the answer to each start, in the order of the request
+ * @param thrown with the status ANSWERED what {@code onStart} has thrown
  */
 public record NodeReply(
         Status status,
@@ -25,7 +26,8 @@ public record NodeReply(
         @Nullable ChildFailure failure,
         Map<String, Long> incarnations,
         @Nullable Announcement announcement,
-        List<NodeReply> answers) {
+        List<NodeReply> answers,
+        Reply.@Nullable Failed thrown) {
 
     /** Without further answers. */
     public NodeReply(
@@ -35,7 +37,7 @@ public record NodeReply(
             @Nullable ChildFailure failure,
             Map<String, Long> incarnations,
             @Nullable Announcement announcement) {
-        this(status, number, text, failure, incarnations, announcement, List.of());
+        this(status, number, text, failure, incarnations, announcement, List.of(), null);
     }
 
     /** The result of a request. Sent by ordinal: add new values only at the end. */
@@ -55,7 +57,9 @@ public record NodeReply(
         /** The nodes have different versions, and one could not read the request or the reply. The text says which. */
         NOT_UNDERSTOOD,
         /** The answer to START_MANY and DIFFERENCES. */
-        MANY
+        MANY,
+        /** Like FAILED, when {@code onStart} of a transactional child has thrown an answer. */
+        ANSWERED
     }
 
     public static final NodeReply NONE = of(Status.NONE);
@@ -74,7 +78,7 @@ public record NodeReply(
     }
 
     public static NodeReply many(List<NodeReply> answers) {
-        return new NodeReply(Status.MANY, 0, null, null, Map.of(), null, answers);
+        return new NodeReply(Status.MANY, 0, null, null, Map.of(), null, answers, null);
     }
 
     public static NodeReply taken(long incarnation) {
@@ -88,6 +92,12 @@ public record NodeReply(
     /** The child failed and is in quarantine. Its name stays taken. */
     public static NodeReply quarantined(ChildFailure failure, long incarnation) {
         return new NodeReply(Status.FAILED, incarnation, failure.summary(), failure, Map.of(), null);
+    }
+
+    /** @param hasReceipts whether a tombstone remains that may answer repeated calls */
+    public static NodeReply answered(ChildFailure failure, Reply.Failed thrown, boolean hasReceipts) {
+        return new NodeReply(
+                Status.ANSWERED, hasReceipts ? 1 : 0, failure.summary(), failure, Map.of(), null, List.of(), thrown);
     }
 
     public static NodeReply notUnderstood(String why) {
@@ -164,6 +174,11 @@ public record NodeReply(
 
     /** In a FAILED to START: whether the child is in quarantine, so that its name stays taken. */
     public boolean inQuarantine() {
+        return status == Status.FAILED && number != 0;
+    }
+
+    /** In ANSWERED: whether a tombstone has receipts. */
+    public boolean hasReceipts() {
         return number != 0;
     }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param history its restarts, failures and last move
  * @param changedAt when it entered this phase on this host, in epoch millis. For a sleeping child that expires, since
  *     when it is idle
+ * @param transactional whether its state belongs to rows of the application, so that only its own row counts
  */
 public record ChildRecord(
         StoredSpec spec,
@@ -41,7 +42,8 @@ public record ChildRecord(
         boolean established,
         byte @Nullable [] state,
         RestartHistory history,
-        long changedAt) {
+        long changedAt,
+        boolean transactional) {
 
     /** The type of the failure that explains why a record cannot be read. */
     public static final String UNREADABLE = "unreadable record";
@@ -205,7 +207,8 @@ public record ChildRecord(
                 false,
                 previous == null ? null : previous.receipts(now),
                 RestartHistory.NONE,
-                now);
+                now,
+                previous != null && previous.transactional);
     }
 
     /**
@@ -228,7 +231,8 @@ public record ChildRecord(
                 true,
                 null,
                 RestartHistory.NONE.failed(failure),
-                now.toEpochMilli());
+                now.toEpochMilli(),
+                false);
     }
 
     /** Whether this is a placeholder for a record that cannot be read. */
@@ -361,7 +365,37 @@ public record ChildRecord(
                 established,
                 state,
                 history,
-                changedAt);
+                changedAt,
+                transactional);
+    }
+
+    public ChildRecord transactional(boolean now) {
+        return now == transactional
+                ? this
+                : new ChildRecord(
+                        spec,
+                        revision,
+                        changeId,
+                        phase,
+                        host,
+                        target,
+                        incarnation,
+                        startId,
+                        established,
+                        state,
+                        history,
+                        changedAt,
+                        now);
+    }
+
+    /**
+     * This record of a transactional child after its host has given it up without a write. It keeps the id of its change,
+     * so that it counts only while the row has that change.
+     */
+    public ChildRecord letGo(long newRevision) {
+        return change(phase == Phase.STOPPING ? phase : Phase.RELEASED, null, null, changedAt)
+                .numbered(newRevision, changeId, incarnation)
+                .transactional(true);
     }
 
     public ChildRecord stopping(long now) {
@@ -441,7 +475,8 @@ public record ChildRecord(
                 established,
                 state,
                 history,
-                changedAt);
+                changedAt,
+                transactional);
     }
 
     ChildRecord change(Phase newPhase, @Nullable String newHost, @Nullable String newTarget, long now) {
@@ -457,7 +492,8 @@ public record ChildRecord(
                 established,
                 state,
                 history,
-                now);
+                now,
+                transactional);
     }
 
     private ChildRecord with(
@@ -474,7 +510,8 @@ public record ChildRecord(
                 newEstablished,
                 newState,
                 newHistory,
-                changedAt);
+                changedAt,
+                transactional);
     }
 
     private static long nextIncarnation(long previous, long lowest) {

@@ -6,6 +6,7 @@ import static io.github.distributedsupervisor.internal.records.WireValues.writeN
 import static io.github.distributedsupervisor.internal.records.WireValues.writeText;
 
 import io.github.distributedsupervisor.internal.records.WireValues.Input;
+import io.github.distributedsupervisor.spi.StoredChild;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -14,6 +15,7 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Set;
 
 /**
  * Reads and writes a {@link ChildRecord}, in the same format for the grid and for stores. The format begins with its
@@ -21,17 +23,21 @@ import java.io.UncheckedIOException;
  */
 public final class RecordFormat {
 
-    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 9. */
+    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 10. */
     static final byte VERSION = 2;
 
     /** Like 2, for a record with receipts. An earlier release would take them for a state that it may discard. */
     static final byte WITH_RECEIPTS = 8;
+
+    /** Like 8, for a transactional child. An earlier release would write its record back after a restore. */
+    static final byte TRANSACTIONAL = 9;
     /** Each number takes four or eight bytes. */
     static final byte FIXED_WIDTH = 1;
     /** Older than 1 and 2. It is 1 without planned runs, and names the library's exceptions in their first package. */
     static final byte EARLIEST = 4;
 
     private static final byte LAST_USED = 6;
+    private static final Set<Byte> READABLE = Set.of(EARLIEST, FIXED_WIDTH, VERSION, WITH_RECEIPTS, TRANSACTIONAL);
 
     private RecordFormat() {}
 
@@ -45,12 +51,28 @@ public final class RecordFormat {
         return bytes.toByteArray();
     }
 
+    public static StoredChild toStored(ChildRecord record) {
+        return new StoredChild(
+                record.name(),
+                record.spec().type(),
+                record.phase().name(),
+                !record.live(),
+                record.incarnation(),
+                record.revision(),
+                toBytes(record.requireWhole()));
+    }
+
+    public static boolean isTransactional(StoredChild child) {
+        return child.content().length > 0 && child.content()[0] == TRANSACTIONAL;
+    }
+
     public static ChildRecord fromBytes(byte[] bytes) throws IOException {
         return read(new DataInputStream(new ByteArrayInputStream(bytes)));
     }
 
     static void write(ChildRecord record, DataOutput out) throws IOException {
-        out.writeByte(ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
+        out.writeByte(
+                record.transactional() ? TRANSACTIONAL : ReceiptFrame.isIn(record.state()) ? WITH_RECEIPTS : VERSION);
         SpecFormat.write(record.spec(), out);
         writeNumber(record.revision(), out);
         writeId(record.changeId(), out);
@@ -67,7 +89,7 @@ public final class RecordFormat {
 
     static ChildRecord read(DataInput data) throws IOException {
         byte version = data.readByte();
-        if (version != EARLIEST && version != FIXED_WIDTH && version != VERSION && version != WITH_RECEIPTS) {
+        if (!READABLE.contains(version)) {
             throw new IOException("this node cannot read child records of format " + version
                     + (version > LAST_USED ? "; upgrade it" : ", which no release has written"));
         }
@@ -84,6 +106,7 @@ public final class RecordFormat {
                 in.readBoolean(),
                 in.readBytes(),
                 FailureFormat.readHistory(in),
-                in.readLong());
+                in.readLong(),
+                version == TRANSACTIONAL);
     }
 }

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.records;
 
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -86,9 +88,15 @@ public interface RecordSaves {
         return 0;
     }
 
+    /** Why the database that has the valid records does not answer; null when it does. */
+    default @Nullable String outage() {
+        return null;
+    }
+
     /** Why a child that stops now could not start again; null when it could. */
     default @Nullable String whyNothingStarts() {
-        return null;
+        String outage = outage();
+        return outage == null ? null : "no child can wake or move while the database does not answer: " + outage;
     }
 
     /** Whether there is a store. */
@@ -99,5 +107,27 @@ public interface RecordSaves {
     /** The sleeping children that no node has in its memory. */
     default SleepingChildren sleeping() {
         return SleepingChildren.NONE;
+    }
+
+    // ---- transactional children
+
+    /** Called before such a child starts. Throws an exception when it may not. */
+    default Transactions transactions() {
+        throw new NotCommittedException(
+                "a transactional child needs rows that own the children. Set"
+                        + " distributed-supervisor.cluster.type=database and distributed-supervisor.cluster.records=database on all nodes");
+    }
+
+    /** Tells the other nodes of a change that a transaction has committed. */
+    default CompletableFuture<Outcome> committed(ChildRecord before, ChildRecord after) {
+        return compareAndSet(before, after);
+    }
+
+    /** Lets any node take a child from its row, after it has left this node without a last change. */
+    default void letGo(ChildRecord last) {}
+
+    /** Deletes the tombstone of a child that has never run. Completes when that is done or has failed. */
+    default CompletableFuture<?> erase(ChildRecord tombstone) {
+        return CompletableFuture.completedFuture(null);
     }
 }

@@ -49,9 +49,9 @@ public record RestartHistory(
         return new RestartHistory(restarts + 1, newFailures, times, with(failure), suspicion, movedAt);
     }
 
-    /** Adds a restart that counts neither for the intensity nor for the back-off. */
-    public RestartHistory restartedUncounted(ChildFailure failure) {
-        return new RestartHistory(restarts + 1, failures, recent, with(failure), suspicion, movedAt);
+    /** Adds a restart that does not count for the intensity. */
+    public RestartHistory restartedUncounted(int newFailures, ChildFailure failure) {
+        return new RestartHistory(restarts + 1, newFailures, recent, with(failure), suspicion, movedAt);
     }
 
     /** Whether there were more restarts than the intensity allows. */

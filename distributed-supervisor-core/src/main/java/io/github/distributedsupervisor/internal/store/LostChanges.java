@@ -69,6 +69,9 @@ public final class LostChanges {
 
     public synchronized void saved(ChildRecord record) {
         confirmed.remove(record.name());
+        if (!record.established() && !holdsAll) {
+            return; // its row may be deleted at once
+        }
         confirmed.put(record.name(), new Confirmed(record.name(), Version.of(record), checks, time.epochMillis()));
         if (confirmed.size() > REMEMBERED) {
             confirmed.remove(confirmed.keySet().iterator().next());
@@ -123,7 +126,9 @@ public final class LostChanges {
         String problem = "the database went back in time, as node " + node + " noticed at "
                 + Instant.ofEpochMilli(time.epochMillis()) + ": " + evidence
                 + ". The nodes write back the records that they hold. "
-                + (holdsAll ? "" : "Children that were asleep or terminated are now as the database has them. ")
+                + (holdsAll
+                        ? ""
+                        : "Children that are transactional, or were asleep or terminated, are now as the database has them. ")
                 + "To return to a backup, stop all nodes before you"
                 + " restore it. If the database has failed over, use synchronous replication";
         last = new Loss(problem, time.millis());

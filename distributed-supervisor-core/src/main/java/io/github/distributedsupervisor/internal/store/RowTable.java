@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,13 @@ public interface RowTable {
      *
      * @param dueAt see {@code RowRules#dueAt}
      */
-    record Row(StoredChild child, long dueAt) {}
+    record Row(StoredChild child, long dueAt) {
+
+        /** A save does not replace an older row. That of a transactional child would then have a state whose SQL is lost. */
+        public long lowestRevision() {
+            return RecordFormat.isTransactional(child) ? child.revision() - 1 : 0;
+        }
+    }
 
     /**
      * A change by somebody other than the host.
@@ -57,7 +65,10 @@ public interface RowTable {
         }
     }
 
-    /** Replaces the rows whose incarnations and revisions are not higher. Inserts none, and ignores the list of nodes. */
+    /**
+     * Replaces the rows whose incarnations and revisions are not higher, nor below {@link Row#lowestRevision}. Inserts none,
+     * and ignores the list of nodes.
+     */
     List<Boolean> save(List<Row> rows);
 
     /** Writes the rows that are as they were read, if the list has its mark and names this node. */
@@ -83,4 +94,9 @@ public interface RowTable {
 
     /** Counts what {@link #sleeping} would return. */
     Count count(SleepingChildren.Filter filter, String after, int limit);
+
+    /** The transactions that can write these rows together with those of the application. Does not block. */
+    default Transactions transactions() {
+        throw new UnsupportedOperationException("this database has no transactions");
+    }
 }

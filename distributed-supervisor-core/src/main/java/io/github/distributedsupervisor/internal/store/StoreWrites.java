@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
-import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,11 +239,11 @@ public final class StoreWrites {
 
     private List<WriteResult> saveRows(List<ChildRecord> records) {
         if (!(store instanceof BatchStore rows)) {
-            store.save(describe(records.get(0)));
+            store.save(RecordFormat.toStored(records.get(0)));
             return List.of(WriteResult.SAVED); // such a store does not tell of a newer row
         }
         List<WriteResult> results =
-                rows.saveAll(records.stream().map(StoreWrites::describe).toList());
+                rows.saveAll(records.stream().map(RecordFormat::toStored).toList());
         for (int i = 0; i < records.size(); i++) {
             if (results.get(i) == WriteResult.SAVED) {
                 losses.saved(records.get(i));
@@ -376,16 +375,5 @@ public final class StoreWrites {
                 unsaved.size(),
                 behind ? Instant.now().minusMillis(now - since) : null,
                 outage == null ? unsaved.latestRefusal() : LogText.explain(outage.cause())));
-    }
-
-    public static StoredChild describe(ChildRecord record) {
-        return new StoredChild(
-                record.name(),
-                record.spec().type(),
-                record.phase().name(),
-                !record.live(),
-                record.incarnation(),
-                record.revision(),
-                RecordFormat.toBytes(record.requireWhole()));
     }
 }

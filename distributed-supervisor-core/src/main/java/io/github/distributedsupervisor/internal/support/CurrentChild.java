@@ -15,7 +15,38 @@ public final class CurrentChild {
     private String name = "";
     private List<String> callers = List.of();
 
+    private InTransaction transaction = InTransaction.NO;
+
+    /** Whether the thread holds a connection for the transaction of a turn. */
+    public enum InTransaction {
+        NO,
+        BEFORE_COMMIT,
+        /** The listeners of the transaction run. */
+        AFTER_COMMIT
+    }
+
     private CurrentChild() {}
+
+    public static void set(InTransaction now) {
+        CURRENT.get().transaction = now;
+    }
+
+    /**
+     * Refuses a message or request from the transaction of a turn. It would not roll back. And a child that is waited for
+     * may need the connection or the locks of this thread, which the database cannot see.
+     */
+    public static void requireNoTransaction(String receiver, boolean waits) {
+        CurrentChild current = CURRENT.get();
+        if (current.transaction == InTransaction.BEFORE_COMMIT) {
+            throw new IllegalStateException("child '" + current.name + "' must not send anything to child '" + receiver
+                    + "' from its transaction, because a rollback could not take that back. Set a reminder and send from its"
+                    + " run, or cast from a @TransactionalEventListener");
+        }
+        if (current.transaction == InTransaction.AFTER_COMMIT && waits) {
+            throw new IllegalStateException("child '" + current.name + "' must not wait for child '" + receiver
+                    + "' in a listener of its transaction, which still holds its connection. Use a cast or callAsync");
+        }
+    }
 
     /**
      * The children that are blocked while this thread waits, the current one last. Empty when the thread runs no child.

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.transport;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.FailureFormat;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -40,6 +41,9 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
         WireFormat.writeNested(out, r.failure(), FailureFormat::write);
         WireFormat.writeNumbers(out, r.incarnations());
         WireFormat.writeNested(out, r.announcement(), WireFormat::writeAnnouncement);
+        if (r.thrown() != null) {
+            new WireReply(r.thrown()).writeData(out);
+        }
     }
 
     @Override
@@ -59,13 +63,16 @@ final class WireNodeReply implements RegistrySerialization.Numbered {
     }
 
     private static NodeReply readReply(ObjectDataInput in) throws IOException {
+        NodeReply.Status status = NodeReply.Status.values()[in.readByte()];
         return new NodeReply(
-                NodeReply.Status.values()[in.readByte()],
+                status,
                 in.readLong(),
                 in.readString(),
                 WireFormat.readNested(in, FailureFormat::read),
                 WireFormat.readNumbers(in),
-                WireFormat.readNestedAnnouncement(in));
+                WireFormat.readNestedAnnouncement(in),
+                List.of(),
+                status == NodeReply.Status.ANSWERED ? (Reply.Failed) WireReply.read(in) : null);
     }
 
     @Override

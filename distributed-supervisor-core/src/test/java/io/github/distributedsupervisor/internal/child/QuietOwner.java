@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,5 +91,23 @@ public class QuietOwner implements ProcessOwner {
 
     private static <T> T none() {
         throw new AssertionError("not needed here");
+    }
+
+    @Override
+    public Transactions transactions() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<HeldRecord> hold(RunningChild process) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void setBack(RunningChild process, String why) {}
+
+    @Override
+    public @Nullable String outage() {
+        return null;
     }
 }

@@ -550,6 +550,18 @@ class ReconcilerTest {
         StoredSpec spec = new StoredSpec("type", name, new byte[0], restart, Shutdown.infinity());
         UUID id = UUID.nameUUIDFromBytes(name.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         return new ChildRecord(
-                spec, revision, id, phase, host, target, incarnation, id, true, null, RestartHistory.NONE, NOW - 1_000);
+                spec,
+                revision,
+                id,
+                phase,
+                host,
+                target,
+                incarnation,
+                id,
+                true,
+                null,
+                RestartHistory.NONE,
+                NOW - 1_000,
+                false);
     }
 }

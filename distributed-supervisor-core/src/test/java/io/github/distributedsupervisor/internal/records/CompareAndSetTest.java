@@ -191,7 +191,8 @@ class CompareAndSetTest {
                     true,
                     new byte[0],
                     TestRecords.history(6, ""),
-                    7);
+                    7,
+                    false);
             assertThat(copyOf(new RecordValue(record)).content())
                     .usingRecursiveComparison()
                     .isEqualTo(record);

@@ -63,7 +63,8 @@ class RecordFormatTest {
                     List.of(TestRecords.failure("broken")),
                     new PoisonSuspicion(1, "node-c", 1_234, false),
                     TIME),
-            TIME + 1);
+            TIME + 1,
+            false);
 
     /** The same record as version 1 writes it. After a release, never change this: add a constant for each version. */
     private static final String VERSION_1 = "01"

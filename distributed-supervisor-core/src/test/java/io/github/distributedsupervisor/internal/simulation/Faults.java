@@ -86,7 +86,8 @@ public final class Faults {
                 r.established(),
                 r.state(),
                 r.history(),
-                r.changedAt());
+                r.changedAt(),
+                false);
         threads.control().execute(() -> host.begin(outdated, StartReason.FAILOVER, reply -> {}));
     }
 

@@ -3,9 +3,11 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.Confirmation;
+import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -73,4 +75,24 @@ record WeakOwner(ProcessOwner host, Simulation simulation) implements ProcessOwn
 
     @Override
     public void abandoned(RunningChild process) {}
+
+    @Override
+    public Transactions transactions() {
+        return host.transactions();
+    }
+
+    @Override
+    public CompletableFuture<HeldRecord> hold(RunningChild process) {
+        return host.hold(process);
+    }
+
+    @Override
+    public void setBack(RunningChild process, String why) {
+        host.setBack(process, why);
+    }
+
+    @Override
+    public @Nullable String outage() {
+        return host.outage();
+    }
 }

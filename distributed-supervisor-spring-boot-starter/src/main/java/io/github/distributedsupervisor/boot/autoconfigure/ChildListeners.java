@@ -27,6 +27,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.OrderUtils;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter;
+import org.springframework.util.ClassUtils;
 
 /**
  * Passes the events of the application to the children of this node that listen to them. Spring would create a new
@@ -36,6 +37,9 @@ final class ChildListeners implements ChildFeature, EventListenerFactory, SmartI
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ChildListeners.class);
     private static final String TRANSACTIONAL = "org.springframework.transaction.event.TransactionalEventListener";
+
+    private static final Method ON_EVENT =
+            ClassUtils.getMethod(ApplicationListener.class, "onApplicationEvent", ApplicationEvent.class);
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final Map<String, ChildAudience> audiences = new ConcurrentHashMap<>();
@@ -104,7 +108,7 @@ final class ChildListeners implements ChildFeature, EventListenerFactory, SmartI
         Object event = arguments.length == 0 ? null : arguments[0];
         audience.tell(
                 event == null ? "for " + method.getName() : event.getClass().getName(),
-                child -> ChildInvocations.invoke(child, method, arguments, results));
+                new MethodTask(method, child -> ChildInvocations.invoke(child, method, arguments, results)));
     }
 
     /** Spring's adapter still chooses the events and checks the condition, on the thread of the publisher. */
@@ -173,7 +177,7 @@ final class ChildListeners implements ChildFeature, EventListenerFactory, SmartI
 
         @Override
         public void onApplicationEvent(ApplicationEvent event) {
-            audience.tell(event.getClass().getName(), child -> {
+            audience.tell(event.getClass().getName(), new MethodTask(ON_EVENT, child -> {
                 GenericApplicationListenerAdapter listener =
                         new GenericApplicationListenerAdapter((ApplicationListener<?>) child);
                 // a SmartApplicationListener chooses its events itself
@@ -182,7 +186,7 @@ final class ChildListeners implements ChildFeature, EventListenerFactory, SmartI
                     listener.onApplicationEvent(event);
                 }
                 return null;
-            });
+            }));
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.child.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
@@ -16,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.SchedulingAwareRunnable;
@@ -110,6 +113,12 @@ final class ChildScheduleRuns {
                 run.run();
             } catch (RuntimeException e) {
                 report(scheduling, e);
+                if (DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
+                    // an answer, which rolls the turn back and is no crash
+                    ChildReplyException answer = new ChildReplyException("the run of " + describe() + " has failed");
+                    answer.initCause(e);
+                    throw answer;
+                }
             }
             CompletionStage<?> work = later.get();
             return work == null
@@ -117,7 +126,7 @@ final class ChildScheduleRuns {
                     : work.handleAsync(
                             (value, failure) -> failure == null || report(scheduling, failure), Runnable::run);
         };
-        var unused = mailbox.submit(task)
+        var unused = mailbox.submit(new MethodTask(schedule.method(), task))
                 .whenCompleteAsync(
                         (done, failure) -> {
                             if (failure != null && !(failure instanceof ChildUnavailableException)) {

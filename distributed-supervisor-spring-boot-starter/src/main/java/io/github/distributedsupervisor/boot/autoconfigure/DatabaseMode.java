@@ -18,6 +18,8 @@ import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
+import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +52,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     }
 
     /** Returns the stores of the supervisors. Their key is {@code cluster.name}, whatever Hazelcast's name is. */
-    ChildStores stores() {
+    ChildStores stores(TransactionalMethods methods) {
         requireTables();
         Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
         return (hazelcastName, supervisor) -> {
@@ -73,7 +75,8 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                             : properties.lease(),
                     OutageTolerance.millis(properties.cluster().outageTolerance()),
                     locks,
-                    properties.cluster().records());
+                    properties.cluster().records(),
+                    rows -> new SpringTransactions(methods, rows));
         };
     }
 

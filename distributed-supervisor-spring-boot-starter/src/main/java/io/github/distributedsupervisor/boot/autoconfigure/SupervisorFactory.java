@@ -158,6 +158,7 @@ class SupervisorFactory {
     /** Returns all supervisors of the application, each with the children that are declared for it. */
     List<RunningSupervisor> running() {
         calls.check();
+        TransactionalChildren.check(beanFactory, first);
         List<RunningSupervisor> running = new ArrayList<>();
         beanFactory
                 .getBeansOfType(DistributedSupervisor.class)

@@ -13,6 +13,8 @@ import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
+import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
+import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -78,11 +80,21 @@ class SupervisorStoreAutoConfiguration {
     }
 
     @Bean
+    TransactionalMethods supervisorTransactionalMethods(
+            ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
+        return new TransactionalMethods(
+                beanFactory,
+                new TransactionManagers(
+                        beanFactory, dataSource, properties.store().table()));
+    }
+
+    @Bean
     @DependsOnDatabaseInitialization
     ChildStores childStores(
             ChildStoreSchema schema,
             StoreDatabase database,
             DatabaseMode databaseMode,
+            TransactionalMethods methods,
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
@@ -92,7 +104,7 @@ class SupervisorStoreAutoConfiguration {
         Tables tables = new Tables(properties.store().table());
         Statements statements = database.statements();
         if (properties.cluster().type() == ClusterType.DATABASE) {
-            ChildStores stores = databaseMode.stores();
+            ChildStores stores = databaseMode.stores(methods);
             new Indexes(dataSource, statements, tables)
                     .check(
                             properties.store().initializeSchema(),

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.ConfigurablePropertyAccessor;
@@ -28,6 +29,28 @@ interface JobScheduler {
     /** Returns when the method has ended. */
     void execute(JobRun run, Runnable method);
 
+    /** The same for a method that must run on this thread, in its transaction. An unknown scheduler is left out. */
+    default JobScheduler inTransaction() {
+        return new Known(null, null).inTransaction();
+    }
+
+    /** One of Spring's own schedulers. */
+    record Known(@Nullable ErrorHandler handler, @Nullable TaskDecorator decorator) implements JobScheduler {
+
+        @Override
+        public void execute(JobRun run, Runnable method) {
+            Runnable handled = TaskUtils.decorateTaskWithErrorHandler(method, handler, true);
+            (decorator == null ? handled : decorator.decorate(handled)).run();
+        }
+
+        /** The handler comes after the rollback, which would otherwise take back what it writes. */
+        @Override
+        public JobScheduler inTransaction() {
+            ErrorHandler given = handler != null ? handler : TaskUtils.getDefaultErrorHandler(true);
+            return new Known(failure -> TurnTransaction.afterwards(() -> given.handleError(failure)), decorator);
+        }
+    }
+
     /**
      * Finds the scheduler of a method as Spring does.
      *
@@ -46,10 +69,7 @@ interface JobScheduler {
         }
         ErrorHandler handler = (ErrorHandler) fields.getPropertyValue("errorHandler");
         TaskDecorator decorator = (TaskDecorator) fields.getPropertyValue("taskDecorator");
-        return (run, method) -> {
-            Runnable handled = TaskUtils.decorateTaskWithErrorHandler(method, handler, true);
-            (decorator == null ? handled : decorator.decorate(handled)).run();
-        };
+        return new Known(handler, decorator);
     }
 
     private static boolean isKnown(TaskScheduler scheduler, ConfigurablePropertyAccessor fields) {

@@ -33,12 +33,21 @@ final class Jobs implements ScheduledJob.Runner {
 
     @Override
     public void run(ScheduledRun due, Schedule schedule) {
+        run(due, schedule, Objects.requireNonNull(schedulers.get(schedule)));
+    }
+
+    /** The method runs on this thread, which has the transaction. */
+    void runInTransaction(ScheduledRun due, Schedule schedule) {
+        run(due, schedule, Objects.requireNonNull(schedulers.get(schedule)).inTransaction());
+    }
+
+    private void run(ScheduledRun due, Schedule schedule, JobScheduler scheduler) {
         JobRun run = new JobRun(due, gate::isOpen);
         if (!gate.enter(run)) {
             throw new RunPutOffException();
         }
         try {
-            run.execute(Objects.requireNonNull(schedulers.get(schedule)), schedule::run);
+            run.execute(scheduler, schedule::run);
         } finally {
             gate.leave(run);
         }

@@ -63,6 +63,15 @@ public @interface OncePerCluster {
     boolean fastFailover() default false;
 
     /**
+     * For a scheduled method with {@code @Transactional}: whether its SQL commits together with the end of its run, and so
+     * once for each due time. After a conflict or an outage, the run is repeated. This needs
+     * {@code distributed-supervisor.cluster.records: database} on PostgreSQL or H2.
+     *
+     * @return false by default
+     */
+    boolean transactional() default false;
+
+    /**
      * For a lifecycle bean: whether it counts as a crash when {@code isRunning()} has been false for one to two seconds.
      * The bean is then stopped and started again, with growing delays. Otherwise it stays stopped, which lets the
      * application stop it on purpose, and a warning is logged.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,10 +61,12 @@ public final class OncePerClusterBeans {
     private final Set<Method> methods = new HashSet<>();
     private final Set<String> beansWithJobs = new HashSet<>();
     private final Jobs jobs = new Jobs();
+    private final List<Map.Entry<Class<?>, Method>> transactional = new ArrayList<>();
+    private final Set<String> fastFailover = new HashSet<>();
     private final List<ListenerMethod> listeners = new ArrayList<>();
 
     /** @param origin describes the method or bean in error messages */
-    private record Found(String origin, ChildFactory factory, Shutdown shutdown, boolean fastFailover) {}
+    private record Found(String origin, ChildFactory factory, Shutdown shutdown, boolean scheduled) {}
 
     OncePerClusterBeans(ConfigurableListableBeanFactory beanFactory) {
         this.beanFactory = beanFactory;
@@ -137,11 +140,11 @@ public final class OncePerClusterBeans {
                             method -> AnnotatedElementUtils.hasAnnotation(method, Bean.class)
                                     ? null // the annotation is meant for the bean
                                     : AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class))
-                    .forEach((method, annotation) -> addMethod(bean, method, annotation));
+                    .forEach((method, annotation) -> addMethod(bean, type, method, annotation));
         }
     }
 
-    private void addMethod(String bean, Method method, OncePerCluster annotation) {
+    private void addMethod(String bean, Class<?> type, Method method, OncePerCluster annotation) {
         String origin = "the method " + method.getName() + " of the bean '" + bean + "'";
         if (annotation.restartIfStopped()) {
             throw new InvalidOncePerClusterException(
@@ -184,14 +187,19 @@ public final class OncePerClusterBeans {
         } else if (!schedules.isEmpty()) {
             jobs.add(schedules);
             beansWithJobs.add(bean);
+            if (annotation.transactional()) {
+                transactional.add(Map.entry(type, method));
+            }
             add(
                     annotation,
                     bean + "." + method.getName(),
                     new Found(
                             origin,
-                            arguments -> new ScheduledJob(schedules, jobs),
+                            arguments -> annotation.transactional()
+                                    ? new ScheduledTransaction(schedules, jobs, type, method)
+                                    : new ScheduledJob(schedules, jobs),
                             Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT),
-                            annotation.fastFailover()));
+                            true));
         }
     }
 
@@ -253,7 +261,13 @@ public final class OncePerClusterBeans {
     }
 
     private void add(OncePerCluster annotation, String defaultName, Found found) {
-        if (annotation.fastFailover() && !found.fastFailover()) {
+        if (annotation.transactional() && !found.scheduled()) {
+            throw new InvalidOncePerClusterException(
+                    StringUtils.capitalize(found.origin())
+                            + " has transactional = true, but is not a @Scheduled method.",
+                    "Remove transactional, which lets the SQL of a run commit with the end of that run.");
+        }
+        if (annotation.fastFailover() && !found.scheduled()) {
             throw new InvalidOncePerClusterException(
                     StringUtils.capitalize(found.origin()) + " has fastFailover, but is not a @Scheduled method.",
                     "Remove fastFailover. What runs all the time must stop before it starts on another node.");
@@ -268,6 +282,9 @@ public final class OncePerClusterBeans {
                     StringUtils.capitalize(found.origin()) + " cannot have its name in the cluster: " + e.getMessage()
                             + ".",
                     "Name it, @OncePerCluster(\"...\"), or set the property that its name uses.");
+        }
+        if (annotation.fastFailover()) {
+            fastFailover.add(name);
         }
         Found earlier = byName.putIfAbsent(name, found);
         if (earlier != null) {
@@ -285,7 +302,7 @@ public final class OncePerClusterBeans {
      */
     public void registerWith(DistributedSupervisorBuilder builder) {
         byName.forEach((name, found) ->
-                builder.childType(TYPE + name, new UrgentChildren(found.factory(), found.fastFailover())));
+                builder.childType(TYPE + name, new UrgentChildren(found.factory(), fastFailover.contains(name))));
     }
 
     /**
@@ -303,6 +320,15 @@ public final class OncePerClusterBeans {
                         .shutdown(found.shutdown())
                         .intensity(RestartIntensity.MOST, Duration.ofMillis(1))));
         return specs;
+    }
+
+    /**
+     * Passes on the scheduled methods that are transactional.
+     *
+     * @param action gets the class of the bean and the method
+     */
+    public void forEachTransactional(BiConsumer<Class<?>, Method> action) {
+        transactional.forEach(each -> action.accept(each.getKey(), each.getValue()));
     }
 
     /** Returns the permits of the lifecycle beans, by the names of the beans. */

@@ -21,7 +21,7 @@ import org.springframework.core.NestedExceptionUtils;
  * exception of the method is logged, and the next run is at its normal time.
  */
 @SupervisedChild(answers = RuntimeException.class)
-final class ScheduledJob implements Child, Stateful<String> {
+class ScheduledJob implements Child, Stateful<String> {
 
     /**
      * The due time for a schedule without further runs. Its reminder is kept, so that {@link #begin} does not plan it

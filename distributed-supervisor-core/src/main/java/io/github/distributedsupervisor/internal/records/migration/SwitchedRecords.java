@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.store.GroupRecords;
 import io.github.distributedsupervisor.internal.store.RepeatedRead;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -204,8 +205,8 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     }
 
     @Override
-    public @Nullable String whyNothingStarts() {
-        return forChanges().whyNothingStarts();
+    public @Nullable String outage() {
+        return forChanges().outage();
     }
 
     @Override
@@ -302,6 +303,26 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     @Override
     public void checkHeap() {
         forChanges().checkHeap();
+    }
+
+    @Override
+    public Transactions transactions() {
+        return forChanges().transactions();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> committed(ChildRecord before, ChildRecord after) {
+        return rows.committed(before, after);
+    }
+
+    @Override
+    public void letGo(ChildRecord last) {
+        forChanges().letGo(last);
+    }
+
+    @Override
+    public CompletableFuture<?> erase(ChildRecord tombstone) {
+        return forChanges().erase(tombstone);
     }
 
     // ---- for the database mode

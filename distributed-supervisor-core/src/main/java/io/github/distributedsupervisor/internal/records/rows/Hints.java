@@ -43,6 +43,13 @@ final class Hints {
                 likely, record, expected -> timer.limit(map.putHint(record.name(), expected, record), PUT_MILLIS));
     }
 
+    /** Like {@link #publishOnce}, also if the entry is ahead. */
+    CompletableFuture<Outcome> overrule(ChildRecord entry, ChildRecord record) {
+        return entry.revision() < record.revision()
+                ? publishOnce(entry, record)
+                : drop(entry).thenComposeAsync(dropped -> publishOnce(null, record), Runnable::run);
+    }
+
     /** Removes an entry unless it has changed. */
     CompletableFuture<Outcome> drop(ChildRecord entry) {
         return timer.limit(map.putHint(entry.name(), entry, null), PUT_MILLIS);

@@ -17,7 +17,12 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
 
     CompletableFuture<Outcome> save(ChildRecord before, ChildRecord update) {
 
-        ChildRecord next = ChildRecord.same(before, update) ? before : Registry.resultOf(before, update);
+        boolean unchanged = ChildRecord.same(before, update);
+        if (unchanged
+                && before.transactional()) { // a second write could bring back a commit that the database has lost
+            return CompletableFuture.completedFuture(Outcome.of(true, before).stored(true));
+        }
+        ChildRecord next = unchanged ? before : Registry.resultOf(before, update);
         return writes.save(next, waitFor(before, next))
                 .thenComposeAsync(
                         result -> switch (result) {
@@ -26,24 +31,30 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
                                 repair.note(next.name());
                                 yield CompletableFuture.completedFuture(Outcome.of(false, before));
                             }
-                            case UNKNOWN, REFUSED -> withoutRow(before, next);
+                            case UNKNOWN, REFUSED ->
+                                next.transactional()
+                                        ? CompletableFuture.completedFuture(Outcome.of(false, before))
+                                        : withoutRow(before, next);
                         },
                         Runnable::run);
     }
 
-    /** The caller of a first start is told that the child is stored. A later start has been stored with its claim. */
+    /**
+     * The caller of a first start is told that the child is stored. A later start has been stored with its claim. A
+     * transactional child never goes on without its row.
+     */
     private static Wait waitFor(ChildRecord before, ChildRecord next) {
-        if (next.established() && !before.established()) {
+        if (next.transactional() || (next.established() && !before.established())) {
             return Wait.UNTIL_DECIDED;
         }
         return next.runsAgainAfter(before) ? Wait.NOT_AT_ALL : Wait.BRIEFLY;
     }
 
     @SuppressWarnings("ReferenceEquality") // a change of the state alone keeps the object
-    private CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
+    CompletableFuture<Outcome> afterSave(ChildRecord before, ChildRecord next) {
         Outcome saved = Outcome.of(true, next).stored(true);
         boolean runsOn = next.continuesRunOf(before);
-        if (runsOn && next.spec() == before.spec()) {
+        if (runsOn && next.spec() == before.spec() && next.transactional() == before.transactional()) {
             return CompletableFuture.completedFuture(saved);
         }
         if (RowRules.rests(next)) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.StoreReader;
@@ -28,10 +29,10 @@ final class HostSaves implements BatchStore {
 
     @Override
     public List<WriteResult> saveAll(List<StoredChild> children) {
-        List<Boolean> changed =
-                table.save(children.stream().map(HostSaves::rowOf).toList());
+        List<RowTable.Row> rows = children.stream().map(HostSaves::rowOf).toList();
+        List<Boolean> changed = table.save(rows);
         return IntStream.range(0, children.size())
-                .mapToObj(i -> changed.get(i) ? WriteResult.SAVED : whyUnchanged(children.get(i)))
+                .mapToObj(i -> changed.get(i) ? WriteResult.SAVED : whyUnchanged(rows.get(i)))
                 .toList();
     }
 
@@ -41,10 +42,13 @@ final class HostSaves implements BatchStore {
                 child, runs ? RowRules.NOT_SET : RowRules.dueAt(StoreReader.parse(child.name(), child.content())));
     }
 
-    /** A child must not stop only because the database has lost its row. */
-    private WriteResult whyUnchanged(StoredChild child) {
+    /** Only a transactional child must stop because the database has lost its row. */
+    private WriteResult whyUnchanged(RowTable.Row refused) {
+        StoredChild child = refused.child();
         Version row = reads.versions(List.of(child.name())).get(child.name());
-        if (row == null ? writeBack.test(child) : RowRules.covers(Version.of(child), row)) {
+        if (row == null
+                ? !RecordFormat.isTransactional(child) && writeBack.test(child)
+                : RowRules.maySave(refused, row)) {
             throw new IllegalStateException("its row is missing, or a trigger prevents its update");
         }
         return WriteResult.SUPERSEDED;

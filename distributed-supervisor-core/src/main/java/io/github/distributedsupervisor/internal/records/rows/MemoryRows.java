@@ -49,7 +49,7 @@ public class MemoryRows implements RowTable {
     }
 
     protected boolean maySave(Row row, @Nullable Version present) {
-        return present != null && RowRules.covers(Version.of(row.child()), present);
+        return present != null && RowRules.maySave(row, present);
     }
 
     @Override

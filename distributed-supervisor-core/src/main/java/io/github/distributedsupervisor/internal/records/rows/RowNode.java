@@ -24,6 +24,9 @@ public interface RowNode {
 
     List<ChildRecord> hosted();
 
+    /** Stops the instance that has this record, and writes nothing for it. */
+    void stopOutdated(ChildRecord own);
+
     /** Whether the children that are awake take all the memory that they may have. */
     boolean isCrowded();
 

@@ -41,7 +41,16 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 && entry.incarnation() > row.incarnation()
                 && entry.revision() > row.revision()
                 && rows.writes.losses().isRecent();
-        return !row.unreadable() && (sinceBackup || rules.isAhead(entry, row));
+        return !row.unreadable() && !entry.transactional() && (sinceBackup || rules.isAhead(entry, row));
+    }
+
+    /** Whether a transactional child may still run, although the database has gone back. Its host will soon stop it. */
+    boolean outlivesRow(ChildRecord entry, ChildRecord row) {
+        if (!entry.transactional() || !hasMemberAsHost(entry) || entry.revision() <= row.revision()) {
+            return false;
+        }
+        ChildRecord own = node.hosted(entry.name());
+        return !entry.hostedBy(self()) || (own != null && own.revision() > row.revision());
     }
 
     Predicate<String> inPartitions(Collection<Object> partitionKeys) {

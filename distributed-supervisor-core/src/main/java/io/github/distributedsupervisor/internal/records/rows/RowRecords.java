@@ -18,6 +18,8 @@ import io.github.distributedsupervisor.internal.store.StoreWrites;
 import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
@@ -243,11 +245,48 @@ public class RowRecords extends RecordsInMap {
                                 parts.hints().publish(valid, own);
                                 repair.note(own.name());
                             }
-                            if (valid != null && valid.revision() - own.revision() >= RowRules.LEAP / 2) {
+                            if (valid != null
+                                    && (valid.revision() - own.revision() >= RowRules.LEAP / 2
+                                            || (own.transactional() && !Objects.equals(valid.host(), own.host())))) {
                                 replaced.run();
                             }
                         },
                         Runnable::run);
+    }
+
+    // ---- transactional children
+
+    @Override
+    public Transactions transactions() {
+        String why = parts.node().context().directory().useFormat9();
+        if (why != null) {
+            throw new NotCommittedException("a transactional child cannot start yet, because " + why);
+        }
+        return parts.rows().transactions();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> committed(ChildRecord before, ChildRecord after) {
+        writes.losses().saved(after);
+        return ofHosts.afterSave(before, after);
+    }
+
+    /** Through the map, because this node may not reach the database. */
+    @Override
+    public void letGo(ChildRecord last) {
+        if (last.host() != null) {
+            parts.hints()
+                    .publish(null, last.letGo(last.revision() + RowRules.LET_GO))
+                    .thenRunAsync(() -> parts.node().check(List.of(last.name())), Runnable::run);
+        }
+        repair.note(last.name());
+    }
+
+    @Override
+    public CompletableFuture<?> erase(ChildRecord tombstone) {
+        return parts.rows()
+                .delete(tombstone)
+                .thenComposeAsync(deleted -> parts.hints().drop(tombstone), Runnable::run);
     }
 
     // ---- takes
@@ -300,11 +339,9 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public @Nullable String whyNothingStarts() {
+    public @Nullable String outage() {
         StoreProbe.Outage outage = writes.probe.outage();
-        return outage == null
-                ? null
-                : "no child can wake or move while the database does not answer: " + LogText.explain(outage.cause());
+        return outage == null ? null : LogText.explain(outage.cause());
     }
 
     @Override

@@ -153,14 +153,24 @@ final class RowRepair {
     }
 
     private void saveOwn(@Nullable ChildRecord own, @Nullable Version row) {
-        if (own == null) {
-            return;
+        if (own == null || (row == null && parts.node().hosted(own.name()) == null)) {
+            return; // a child that has refused to start deletes its row
         }
-        if (row == null && parts.isActive()) {
+        if (own.transactional()) {
+            stopIfLost(own, row);
+        } else if (row == null && parts.isActive()) {
             rows.writes.losses().found("the row of child '" + own.name() + "' is gone");
             insert(own);
         } else if (row != null && row.revision() < own.revision()) {
             rows.writes.save(own, Wait.NOT_AT_ALL);
+        }
+    }
+
+    /** The tables have lost the SQL that belongs to its state, so it must go on from its row. */
+    private void stopIfLost(ChildRecord own, @Nullable Version row) {
+        if (row == null || row.revision() < own.revision()) {
+            rows.writes.losses().found("the row of child '" + own.name() + "' is older than its last commit, or gone");
+            parts.node().stopOutdated(own);
         }
     }
 
@@ -177,6 +187,9 @@ final class RowRepair {
                 ? node.hosted(entry.name()) != null
                 : entry.established() && parts.hasMemberAsHost(entry)) {
             return false; // its host knows
+        }
+        if (entry.transactional()) {
+            return true;
         }
         Group list = parts.list();
         if (rows.writes.losses().isRecent()) {
@@ -204,7 +217,12 @@ final class RowRepair {
                 if (row.unreadable() && entry != null && (entry.unreadable() || parts.hasMemberAsHost(entry))) {
                     continue;
                 }
-                if (entry != null && parts.isAhead(entry, row)) {
+                if (entry != null && entry.transactional() && !row.unreadable()) {
+                    ChildRecord valid = parts.rules().ofTransactional(entry, row);
+                    if (!parts.outlivesRow(entry, row) && !ChildRecord.same(entry, valid)) {
+                        changes.add(parts.hints().overrule(entry, valid));
+                    }
+                } else if (entry != null && parts.isAhead(entry, row)) {
                     whole(entry).ifPresent(ahead -> rows.writes.save(ahead, Wait.NOT_AT_ALL));
                     noteResting(List.of(entry));
                 } else if (entry == null ? parts.needsEntry(row) : !ChildRecord.same(entry, row)) {

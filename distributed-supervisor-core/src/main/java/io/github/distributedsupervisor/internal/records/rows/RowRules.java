@@ -3,11 +3,11 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
 import io.github.distributedsupervisor.internal.store.RowTable;
-import io.github.distributedsupervisor.internal.store.StoreWrites;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +22,19 @@ public class RowRules {
     /** Begins a row with as many leaps as the number of the term, which grows by one each second, so that it also covers an earlier namesake in a backup. */
     private static final long FIRST_REVISION = 1_000;
 
+    /** By how much the entry of a child that was let go leads its host's record. A late commit or save has the revision between. */
+    static final long LET_GO = 2;
+
     /** The due time of a row whose child is awake, or that was written without one. */
     static final long NOT_SET = 0;
 
     /** Whether neither number of a record is lower than in the other version. */
     static boolean covers(Version one, Version other) {
         return one.incarnation() >= other.incarnation() && one.revision() >= other.revision();
+    }
+
+    static boolean maySave(RowTable.Row row, Version present) {
+        return covers(Version.of(row.child()), present) && present.revision() >= row.lowestRevision();
     }
 
     /** Whether the record needs no entry in the map until it is due. */
@@ -44,7 +51,7 @@ public class RowRules {
     }
 
     static RowTable.Row rowOf(ChildRecord record) {
-        return new RowTable.Row(StoreWrites.describe(record), dueAt(record));
+        return new RowTable.Row(RecordFormat.toStored(record), dueAt(record));
     }
 
     /**
@@ -65,11 +72,31 @@ public class RowRules {
         return ofItsHost || entry.revision() - record.revision() >= LEAP / 2;
     }
 
-    /** The record that a take writes. A removal raises the incarnation, as a claim has done already. */
+    /**
+     * The valid record of a transactional child. That is its row, because a later entry may have a state whose SQL the
+     * database has lost. The entry can only tell that the row's host has let the child go.
+     */
+    public ChildRecord ofTransactional(ChildRecord entry, ChildRecord row) {
+        long lead = entry.revision() - row.revision();
+        boolean letGo = row.host() != null
+                && (entry.phase() == Phase.RELEASED || entry.phase() == Phase.STOPPING)
+                && entry.host() == null
+                && entry.startId().equals(row.startId())
+                && lead > 0
+                && lead <= LET_GO;
+        return letGo ? row.letGo(entry.revision()) : row;
+    }
+
+    /**
+     * The record that a take writes. A removal raises the incarnation, as a claim has done already. The leap of a
+     * transactional child depends on the time, so that a take after a restore does not repeat the revisions of a lost one.
+     */
     public ChildRecord taken(@Nullable ChildRecord before, ChildRecord update, long lowestIncarnation) {
         boolean removes = before != null && before.live() && !update.live();
         return update.numbered(
-                (before == null ? lowestIncarnation * FIRST_REVISION : before.revision()) + LEAP,
+                (before == null ? lowestIncarnation * FIRST_REVISION : before.revision())
+                        + LEAP
+                        + (update.transactional() ? Math.floorMod(update.changedAt(), LEAP / 4) : 0),
                 update.changeId(),
                 removes ? Math.max(update.incarnation() + 1, lowestIncarnation) : update.incarnation());
     }

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.store.StoreWrites;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.Collection;
 import java.util.List;
@@ -79,6 +80,17 @@ final class Rows {
                 takes.add(new RowTable.Take(RowRules.rowOf(next), read == null ? null : Version.of(read), term)),
                 "has no confirmation that the database has saved child '" + next.name()
                         + "', so look it up before you try again");
+    }
+
+    CompletableFuture<?> delete(ChildRecord record) {
+        return call(() -> {
+            table.delete(List.of(new RowTable.Head(record.name(), record.incarnation(), record.revision(), 0)));
+            return true;
+        });
+    }
+
+    Transactions transactions() {
+        return table.transactions();
     }
 
     private <T> CompletableFuture<T> explained(CompletableFuture<T> result, String what) {

@@ -53,6 +53,9 @@ final class Takes {
     }
 
     private Found compare(@Nullable ChildRecord entry, ChildRecord row) {
+        if (entry != null && entry.transactional() && !row.unreadable()) {
+            return compareTransactional(entry, row);
+        }
         if (entry != null && (parts.isAhead(entry, row) || (entry.unreadable() && !entry.isUnreadableInStore()))) {
             return new Found(row, entry);
         }
@@ -60,6 +63,19 @@ final class Takes {
             parts.hints().publish(entry, row);
         }
         return new Found(row, row);
+    }
+
+    private Found compareTransactional(ChildRecord entry, ChildRecord row) {
+        if (parts.outlivesRow(entry, row)) {
+            repair.note(entry.name());
+            throw new IllegalStateException(
+                    "the database has gone back, and child '" + entry.name() + "' has not stopped yet");
+        }
+        ChildRecord valid = parts.rules().ofTransactional(entry, row);
+        if (!ChildRecord.same(entry, valid)) {
+            parts.hints().overrule(entry, valid);
+        }
+        return new Found(row, valid);
     }
 
     private Found withoutRow(@Nullable ChildRecord entry) {

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param toleranceMillis the outage tolerance
  * @param lockDirectory the folder for lock files
  * @param records whether the rows are to own the children
+ * @param transactions gives the transactions of the application
  */
 public record JdbcClusterDatabase(
         JdbcChildStore reads,
@@ -35,7 +38,8 @@ public record JdbcClusterDatabase(
         Duration lease,
         long toleranceMillis,
         @Nullable Path lockDirectory,
-        RecordPlace records)
+        RecordPlace records,
+        Function<RowInTransaction, Transactions> transactions)
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;
@@ -54,10 +58,11 @@ public record JdbcClusterDatabase(
 
     @Override
     public Optional<RowTable> rowsFor(String node) {
-        return records == RecordPlace.DATABASE
-                ? Optional.of(
-                        new JdbcRowTable(new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether())))
-                : Optional.empty();
+        if (records != RecordPlace.DATABASE) {
+            return Optional.empty();
+        }
+        OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether());
+        return Optional.of(new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, lease))));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.RowTable.Take;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,13 +25,15 @@ final class JdbcRowTable implements RowTable {
     private static final String LAST_CHARACTER = "\u007f";
 
     private final OwnedRowWrites writes;
+    private final Transactions transactions;
     private final Statements statements;
     private final Owner owner;
     private final String table;
     private final Dialect dialect;
     private final boolean postgres;
 
-    JdbcRowTable(OwnedRowWrites writes) {
+    JdbcRowTable(OwnedRowWrites writes, Transactions transactions) {
+        this.transactions = transactions;
         this.writes = writes;
         this.statements = writes.statements();
         this.owner = writes.owner();
@@ -47,6 +50,11 @@ final class JdbcRowTable implements RowTable {
     @Override
     public List<Boolean> take(List<Take> takes) {
         return writes.take(takes);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return transactions;
     }
 
     @Override

@@ -37,6 +37,9 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     /** Stands for the version of a row that must not exist. */
     private static final Version NO_ROW = new Version(-1, -1, false);
 
+    /** A statement for one row, which any connection can run. */
+    record Update(String sql, List<Object> values) {}
+
     boolean hasArrays() {
         return upserts && statements.dialect() == Dialect.POSTGRESQL;
     }
@@ -48,19 +51,24 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     List<Boolean> save(List<Row> rows) {
         if (rows.size() > 1 && hasArrays()) {
             List<Take> all = rows.stream()
-                    .map(row -> new Take(row, null, RowTable.ANY_TERM))
+                    .map(row -> new Take(row, new Version(0, row.lowestRevision(), false), RowTable.ANY_TERM))
                     .toList();
-            return places(rows.size(), updateFrom(BATCH) + COVERS + " RETURNING place", RowSaves.now(), arraysOf(all));
+            return places(
+                    rows.size(),
+                    updateFrom(BATCH) + COVERS + " AND revision >= old_revision RETURNING place",
+                    RowSaves.now(),
+                    arraysOf(all));
         }
         if (rows.size() > 1 && statements.dialect() == Dialect.MYSQL && savesAllOnMysql(rows)) {
             return Collections.nCopies(rows.size(), true);
         }
         return rows.stream()
-                .map(row -> update(
+                .map(row -> run(update(
                         row,
-                        " AND incarnation <= ? AND revision <= ?",
+                        " AND incarnation <= ? AND revision <= ? AND revision >= ?",
                         row.child().incarnation(),
-                        row.child().revision()))
+                        row.child().revision(),
+                        row.lowestRevision())))
                 .toList();
     }
 
@@ -78,16 +86,16 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         return writes().count(sql, values, RowSaves.now(), owner.key()) == rows.size();
     }
 
-    private boolean update(Row row, String condition, Object... values) {
+    private boolean run(Update update) {
+        return writes().write(update.sql(), update.values());
+    }
+
+    Update update(Row row, String condition, Object... values) {
         String sql = "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE
                 + " AND child_name = ?" + condition;
-        return writes().write(
-                        sql,
-                        RowSaves.now(),
-                        valuesOf(row),
-                        owner.key(),
-                        row.child().name(),
-                        List.of(values));
+        return new Update(
+                sql,
+                List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(values)));
     }
 
     List<Boolean> take(List<Take> takes) {
@@ -104,12 +112,12 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         Fence fence = take.term() == RowTable.ANY_TERM ? listed() : listed().and("g.term = ?", take.term());
         Version read = take.read();
         if (read != null) {
-            return update(
+            return run(update(
                     take.row(),
                     " AND incarnation = ? AND revision = ? AND " + fence.condition(),
                     read.incarnation(),
                     read.revision(),
-                    fence.values());
+                    fence.values()));
         }
         return writes().write(
                         insert("?, " + each("?") + fence.from()),

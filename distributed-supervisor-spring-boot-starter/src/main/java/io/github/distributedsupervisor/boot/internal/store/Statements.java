@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.store.StoreConnections.Place;
 import io.github.distributedsupervisor.internal.store.BatchStore;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,6 +45,11 @@ public final class Statements {
     /** A server that is read-only must not be flooded with logins. */
     private static final long REPLACE_MILLIS = 100;
 
+    /** Lets a commit wait for the disk and the replica, and tell when that wait was cancelled. */
+    static final String DURABILITY = "set_config('client_min_messages', 'warning', true),"
+            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
+            + " THEN set_config('synchronous_commit', 'on', true) END";
+
     /**
      * With a higher isolation level, the heartbeats of two nodes would fail each other. This and all writes return only
      * booleans, because the driver waits for the server before it sends a statement that returns text.
@@ -52,9 +58,7 @@ public final class Statements {
             + "set_config('lock_timeout', '" + (LOCK_SECONDS * 1_000 - 100) + "', true),"
             + " set_config('statement_timeout', '#s', true),"
             + " set_config('idle_in_transaction_session_timeout', '10s', true),"
-            + " set_config('client_min_messages', 'warning', true),"
-            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
-            + " THEN set_config('synchronous_commit', 'on', true) END) IS NULL; ";
+            + " " + DURABILITY + ") IS NULL; ";
 
     private final StoreConnections connections;
     private final @Nullable Dialect dialect;
@@ -146,10 +150,8 @@ public final class Statements {
         boolean write(String sql, Object... values) {
             try {
                 return run(sql, values, executed -> {
-                    if (flush != null && executed.getUpdateCount() > 0) {
-                        try (Statement statement = executed.getConnection().createStatement()) {
-                            statement.execute(flush);
-                        }
+                    if (executed.getUpdateCount() > 0) {
+                        forceToDisk(executed.getConnection());
                     }
                     return executed.getUpdateCount() > 0;
                 });
@@ -220,8 +222,17 @@ public final class Statements {
         }
     }
 
+    /** Follows a commit. */
+    void forceToDisk(Connection connection) throws SQLException {
+        if (flush != null) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(flush);
+            }
+        }
+    }
+
     /** Returns the index of the next parameter. */
-    private int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
+    int bind(PreparedStatement statement, int first, List<?> values) throws SQLException {
         int index = first;
         for (Object value : values) {
             if (value instanceof List<?> several) {
@@ -239,7 +250,7 @@ public final class Statements {
     }
 
     /** When an administrator cancels the wait for a replica, only a warning tells of it. Its text is translated. */
-    private static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
+    static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
             String routine = routineOf(warning);
             if (routine == null || routine.startsWith("SyncRep")) {

@@ -1,0 +1,73 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a transactional child wait without a thread: for its earlier saves, and then for its share of the connections.
+ * Used on the child's thread only, except where noted.
+ */
+final class TransactionQueue {
+
+    private static final long PAUSE_MILLIS = 500;
+
+    private final InstanceParts parts;
+    private volatile boolean waits;
+
+    /** Those of which the child has one; null when it has none. */
+    private @Nullable Permits held;
+
+    TransactionQueue(InstanceParts parts) {
+        this.parts = parts;
+    }
+
+    /** Whether the child takes no turn until it is woken. Can be called on any thread. */
+    boolean waits() {
+        return waits;
+    }
+
+    /** @param needed null for a turn without a transaction */
+    boolean passes(@Nullable Permits needed) {
+        if (held != needed) {
+            release();
+        }
+        if (needed == null) {
+            return true;
+        }
+        CompletableFuture<?> written = parts.owner().hold().thenAcceptAsync(HeldRecord::release, Runnable::run);
+        if (!written.isDone() || written.isCompletedExceptionally()) {
+            release();
+            waits = true; // for ever if the instance was replaced
+            var unused = written.thenRunAsync(() -> goOn(null), Runnable::run);
+        } else if (held != null || needed.acquire(() -> goOn(needed))) {
+            held = needed;
+        } else {
+            waits = true;
+        }
+        return !waits;
+    }
+
+    /** Keeps a message that was put back from being tried again at once. */
+    void pause() {
+        waits = true;
+        parts.services().timer().after(PAUSE_MILLIS, () -> goOn(null));
+    }
+
+    /** Can be called on any thread. */
+    private void goOn(@Nullable Permits granted) {
+        parts.thread().order(() -> {
+            held = granted;
+            waits = false;
+        });
+    }
+
+    /** Called after each turn, and when the child gives its thread back without having used its permit. */
+    void release() {
+        Permits given = held;
+        held = null;
+        if (given != null) {
+            given.release();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import io.github.distributedsupervisor.spi.StoredChild;
+import org.jspecify.annotations.Nullable;
+
+/** The transaction of one turn. It belongs to the thread that has begun it, and ends with a commit or a rollback. */
+public interface Transaction {
+
+    /** What the turn does during the commit. */
+    interface Steps {
+
+        /** Called when the application has sent all its SQL. An exception rolls back. */
+        void writeRow();
+
+        /** Called as soon as the commit is certain, before the listeners of the application run. */
+        void committed();
+    }
+
+    /** @param failure what the method has thrown; null when it has returned */
+    boolean mustRollBack(@Nullable Throwable failure);
+
+    /** Replaces the child's row if that has exactly the revision before. Returns whether it has. */
+    boolean write(StoredChild row);
+
+    /** Throws an exception unless it has called both steps. */
+    void commit(Steps steps);
+
+    /** After a commit that has failed although the row was written: whether it has certainly had no effect. */
+    boolean wasRefused(Throwable failure);
+
+    /** Throws nothing, because a transaction that is never committed has no effect. */
+    void rollBack();
+
+    /** What may have caused a failure, as a sentence that follows its text. Empty if nothing is known. */
+    default String explain(Throwable failure) {
+        return "";
+    }
+}

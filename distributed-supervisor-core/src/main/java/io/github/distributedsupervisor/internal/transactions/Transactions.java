@@ -1,0 +1,51 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import io.github.distributedsupervisor.Child;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Gives transactional children the transactions of the database that has their rows. Called on the thread of a child. */
+public interface Transactions {
+
+    /** What an exception of a turn says about its child. */
+    enum Cause {
+        /** The child's own code has failed, or has refused its input. */
+        CHILD,
+        /** Another transaction has come first, or time has run out. That is no crash, but the child may list it as an answer. */
+        CONTENTION,
+        /** A deadlock, a serialization failure or an outage, which is neither a crash nor an answer. */
+        DATABASE
+    }
+
+    /** A method that runs in a transaction. */
+    interface Boundary {
+
+        /** One of these must be held from {@link #begin} until the transaction has ended. */
+        Permits permits();
+
+        /** Begins a transaction on this thread. */
+        Transaction begin(String child);
+    }
+
+    /**
+     * Throws an exception if the turns of a new instance could not be atomic.
+     *
+     * @param type the class behind the child, which may be a proxy
+     */
+    default void check(Child child, Class<?> type) {}
+
+    /** Null when the method runs without a transaction. */
+    @Nullable
+    Boundary boundaryOf(Child child, Class<?> type, Method method);
+
+    Cause causeOf(Throwable failure);
+
+    /**
+     * Reports SQL that this thread commits apart from the child's state, until the result is run.
+     *
+     * @param method null for code without one, such as a timer
+     */
+    default Runnable watch(String child, Class<?> type, @Nullable Method method) {
+        return () -> {};
+    }
+}

@@ -1,0 +1,101 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.internal.store.RowTable.Row;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/**
+ * The statements that the library adds to a transaction of the application. On PostgreSQL, all settings end with the
+ * transaction, so a pooler may give the session to somebody else next.
+ */
+public final class RowInTransaction {
+
+    /** Returns only a boolean, so that the driver sends it together with the next statement. */
+    private static final String LIMITS = "SELECT concat("
+            + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
+            + Statements.DURABILITY + ") IS NULL; ";
+
+    /** Invalid values, constraints, conflicts, errors of triggers, and a lock that was not granted. */
+    private static final Pattern REFUSED_COMMIT = Pattern.compile("(22|23|42|P0)...|40001|40P01|55P03");
+
+    /** Connections, conflicts, resources, shutdowns, locks and a read-only server, then H2's states for a lock and a closed database. */
+    private static final Pattern PASSING =
+            Pattern.compile("(08|40|53|57P|58).+|55P03|25P03|25006|HYT00|900(07|67|98)|90121");
+
+    private final OwnedRowWrites writes;
+    private final Statements statements;
+    private final boolean postgres;
+    private final String limits;
+
+    RowInTransaction(OwnedRowWrites writes, Duration lease) {
+        this.writes = writes;
+        this.statements = writes.statements();
+        this.postgres = statements.dialect() == Dialect.POSTGRESQL;
+        this.limits = postgres ? LIMITS.replace("#", Long.toString(lease.toMillis())) : "";
+    }
+
+    /** Lets the server end the transaction of a paused host, so that its successor can change the same rows. */
+    public void begin(Connection connection, int idleSeconds) throws SQLException {
+        if (postgres) {
+            try (PreparedStatement statement = connection.prepareStatement(
+                    "SELECT set_config('idle_in_transaction_session_timeout', ?, true) IS NULL")) {
+                statement.setString(1, idleSeconds + "s");
+                statement.execute();
+            }
+        }
+    }
+
+    /** From here on, a paused host keeps its locks only for one lease. Returns whether the row was as expected. */
+    public boolean write(Connection connection, StoredChild child) throws SQLException {
+        OwnedRowWrites.Update update = writes.update(
+                new Row(child, 0), " AND incarnation = ? AND revision = ?", child.incarnation(), child.revision() - 1);
+        connection.clearWarnings();
+        try (PreparedStatement statement = connection.prepareStatement(limits + update.sql())) {
+            statements.bind(statement, 1, update.values());
+            statement.execute();
+            if (postgres) {
+                statement.getMoreResults();
+            }
+            return statement.getUpdateCount() == 1;
+        }
+    }
+
+    /** Called after the commit. Throws an exception if the commit may still be lost. */
+    public void confirm(Connection connection) throws SQLException {
+        if (postgres) {
+            Statements.requireReplicated(connection.getWarnings());
+        }
+        statements.forceToDisk(connection);
+    }
+
+    /** Whether the server has answered a commit with an error of the transaction, which it has then rolled back. */
+    public static boolean isRefusal(SQLException failure) {
+        return REFUSED_COMMIT.matcher(String.valueOf(failure.getSQLState())).matches();
+    }
+
+    /** Whether a statement has failed through a conflict, or because the database is not available. */
+    public static boolean isPassing(SQLException failure) {
+        return PASSING.matcher(String.valueOf(failure.getSQLState())).matches()
+                || failure instanceof SQLTransientConnectionException
+                || "Connection is closed".equals(failure.getMessage()) // HikariCP, after it has dropped a broken one
+        ;
+    }
+
+    /** Whether a statement has run out of time. */
+    public static boolean isCancelled(SQLException failure) {
+        return SqlFailure.of(failure) == SqlFailure.BUSY;
+    }
+
+    /** Continues the name of what has failed. Empty if nothing is known. */
+    public static String adviceOn(SQLException failure) {
+        return "25P02".equals(failure.getSQLState())
+                ? ", which is impossible because the method has caught the exception of a statement. PostgreSQL commits nothing"
+                        + " after that. Avoid the error, for example with ON CONFLICT, or let the exception pass"
+                : "";
+    }
+}

@@ -1,0 +1,142 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.internal.support.LogText;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Reports SQL that the thread of a transactional child commits apart from the child's state, once for each method. It sees
+ * the transactions of the application's managers, and the writes of {@code JdbcClient} and {@code JdbcTemplate} without one.
+ */
+final class OutsideSql {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(OutsideSql.class);
+
+    private final DataSource dataSource;
+    private final ThreadLocal<@Nullable Watch> watches = new ThreadLocal<>();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    /** @param bare null when the turn has a transaction */
+    private record Watch(
+            String child,
+            String method,
+            String advice,
+            @Nullable WritesWithoutTransaction bare) {}
+
+    OutsideSql(DataSource dataSource) {
+        this.dataSource = dataSource;
+    }
+
+    /** Watches code that runs without a transaction of its turn, until the result is run. */
+    Runnable watch(String child, Class<?> type, @Nullable Method method) {
+        String name =
+                method == null ? "a timer or stream of " + type.getName() : type.getName() + "." + method.getName();
+        if (reported.contains(name)) {
+            return () -> {};
+        }
+        String advice = method == null || method.getName().equals("onStart")
+                ? "Set a reminder there, and write in an onSchedule with @Transactional"
+                : "Put @Transactional on that method of the child. It is not enough on a bean or on another method that it calls";
+        WritesWithoutTransaction bare = new WritesWithoutTransaction(dataSource, () -> report("without a transaction"));
+        watches.set(new Watch(child, name, advice, bare));
+        bare.bind();
+        return () -> {
+            watches.remove();
+            bare.unbind();
+        };
+    }
+
+    /** Watches for further transactions beside that of a turn, until the result is run. */
+    Runnable watchBeside(String child, String method) {
+        watches.set(new Watch(
+                child,
+                method,
+                "A transaction with REQUIRES_NEW, or of another manager, never rolls back with the turn",
+                null));
+        return watches::remove;
+    }
+
+    void listenTo(ConfigurableTransactionManager manager) {
+        DataSource ofManager = TransactionManagers.dataSourceOf(manager);
+        manager.addListener(new TransactionExecutionListener() {
+            @Override
+            public void beforeBegin(TransactionExecution transaction) {
+                Watch watch = watches.get();
+                if (watch != null && watch.bare() != null) {
+                    watch.bare().unbind();
+                }
+            }
+
+            @Override
+            public void beforeCommit(TransactionExecution transaction) {
+                Watch watch = watches.get();
+                if (watch != null
+                        && !reported.contains(watch.method())
+                        && transaction.isNewTransaction()
+                        && !transaction.isReadOnly()
+                        && !TurnTransaction.isOfTurn(transaction)
+                        && hasWritten(transaction, ofManager)) {
+                    report("in the transaction '" + transaction.getTransactionName() + "'");
+                }
+            }
+        });
+    }
+
+    /** Many services have {@code @Transactional} on methods that only read. True when the database cannot be asked. */
+    private static boolean hasWritten(TransactionExecution transaction, @Nullable DataSource source) {
+        if (source == null
+                || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
+            return true;
+        }
+        if (transaction instanceof TransactionStatus status) {
+            status.flush();
+        }
+        try {
+            Connection connection = holder.getConnection();
+            String id = switch (connection.getMetaData().getDatabaseProductName()) {
+                case "PostgreSQL" -> "txid_current_if_assigned()";
+                case "H2" -> "TRANSACTION_ID()";
+                default -> null;
+            };
+            return id == null || isAssigned(connection, id);
+        } catch (SQLException e) {
+            LOGGER.debug("Cannot ask whether a transaction has written", e);
+            return false; // then it cannot commit either
+        }
+    }
+
+    private static boolean isAssigned(Connection connection, String id) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet answer = statement.executeQuery("SELECT " + id + " IS NOT NULL")) {
+            return answer.next() && answer.getBoolean(1);
+        }
+    }
+
+    private void report(String how) {
+        Watch watch = watches.get();
+        if (watch != null && reported.add(watch.method())) {
+            LOGGER.warn(
+                    "The transactional child '{}' has written to a database {}, from {}. That SQL is not atomic with the"
+                            + " child's state: after a crash it can be there without the state, or twice. {}. This is logged only once.",
+                    LogText.of(watch.child()),
+                    how,
+                    watch.method(),
+                    watch.advice());
+        }
+    }
+}

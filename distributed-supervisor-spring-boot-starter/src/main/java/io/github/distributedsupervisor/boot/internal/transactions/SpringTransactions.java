@@ -1,0 +1,91 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionTimedOutException;
+
+/** The transactions of the application, for the children of one supervisor. */
+public record SpringTransactions(TransactionalMethods methods, RowInTransaction rows) implements Transactions {
+
+    private static final int DEEPEST = 20;
+
+    /** As an {@code EntityManager} throws it, which translates nothing. */
+    private static final String STALE_ENTITY = "jakarta.persistence.OptimisticLockException";
+
+    @Override
+    public void check(Child child, Class<?> type) {
+        if (!(child instanceof TransactionalJob)) {
+            methods.checkChild(type);
+        }
+    }
+
+    @Override
+    public @Nullable Boundary boundaryOf(Child child, Class<?> type, Method method) {
+        TransactionalMethods.Found found =
+                child instanceof TransactionalJob job && method.getName().equals("onSchedule")
+                        ? methods.find(job.beanClass(), job.method())
+                        : methods.find(type, method);
+        return found == null
+                ? null
+                : new Boundary() {
+                    @Override
+                    public Permits permits() {
+                        return found.manager().permits();
+                    }
+
+                    @Override
+                    public Transaction begin(String name) {
+                        return TurnTransaction.begin(name, found, rows, methods.outside());
+                    }
+                };
+    }
+
+    @Override
+    public Runnable watch(String child, Class<?> type, @Nullable Method method) {
+        return methods.outside().watch(child, type, method);
+    }
+
+    @Override
+    public Cause causeOf(Throwable failure) {
+        List<Throwable> causes = causesOf(failure);
+        if (causes.stream().anyMatch(SpringTransactions::isOfDatabase)) {
+            return Cause.DATABASE;
+        }
+        return causes.stream().anyMatch(SpringTransactions::isContention) ? Cause.CONTENTION : Cause.CHILD;
+    }
+
+    /** The exception itself comes first. */
+    static List<Throwable> causesOf(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable each = failure; each != null && causes.size() < DEEPEST; each = each.getCause()) {
+            causes.add(each);
+        }
+        return causes;
+    }
+
+    private static boolean isOfDatabase(Throwable failure) {
+        return failure instanceof CannotGetJdbcConnectionException
+                || failure instanceof CannotCreateTransactionException
+                || (failure instanceof SQLException sql && RowInTransaction.isPassing(sql));
+    }
+
+    private static boolean isContention(Throwable failure) {
+        return failure instanceof ConcurrencyFailureException
+                || failure instanceof QueryTimeoutException
+                || failure instanceof TransactionTimedOutException
+                || failure.getClass().getName().equals(STALE_ENTITY)
+                || (failure instanceof SQLException sql && RowInTransaction.isCancelled(sql));
+    }
+}

@@ -1,0 +1,152 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.Dialect;
+import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.util.StringUtils;
+
+/** Finds transaction managers as Spring does, and accepts only those whose transactions can write the rows of the children. */
+public final class TransactionManagers {
+
+    /** The size of HikariCP's pool by default. */
+    private static final int USUAL_POOL = 10;
+
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final DataSource ofStore;
+    private final String table;
+    private final Map<DataSource, Permits> permits = new IdentityHashMap<>();
+
+    /** @param permits shared by all managers of the data source */
+    record Manager(AbstractPlatformTransactionManager spring, DataSource dataSource, Permits permits) {}
+
+    public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
+        this.beanFactory = beanFactory;
+        this.ofStore = ofStore;
+        this.table = table;
+    }
+
+    /** @param who names what is transactional, at the beginning of a sentence */
+    void requireDatabase(String who) {
+        if (SupportedDatabases.requireForMode(ofStore) == Dialect.MYSQL) {
+            throw new InvalidSupervisorSetupException(
+                    who
+                            + " is transactional, which works with PostgreSQL and H2, but not with MySQL or MariaDB. There, a"
+                            + " deadlock that a method catches would let its state commit without its SQL.",
+                    "Use PostgreSQL, or remove transactional = true.");
+        }
+    }
+
+    /** @param qualifier empty for the default */
+    synchronized Manager find(String who, @Nullable String qualifier) {
+        TransactionManager found = beanOf(who, qualifier);
+        DataSource dataSource = dataSourceOf(found);
+        if (!(found instanceof AbstractPlatformTransactionManager manager)
+                || manager.getTransactionSynchronization() == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
+                || dataSource == null) {
+            throw new InvalidSupervisorSetupException(
+                    who + " must commit together with its child, but its transaction manager, a "
+                            + found.getClass().getName() + ", does not share its JDBC connection.",
+                    "Use the JdbcTransactionManager or the JpaTransactionManager of the database that has the table '"
+                            + table + "'.");
+        }
+        if (!permits.containsKey(dataSource)) {
+            requireSameTable(who, dataSource);
+            permits.put(dataSource, new Permits(Math.max(1, sizeOf(dataSource) / 2)));
+        }
+        return new Manager(manager, dataSource, permits.get(dataSource));
+    }
+
+    private TransactionManager beanOf(String who, @Nullable String qualifier) {
+        try {
+            if (StringUtils.hasText(qualifier)) {
+                return BeanFactoryAnnotationUtils.qualifiedBeanOfType(beanFactory, TransactionManager.class, qualifier);
+            }
+            TransactionManagementConfigurer configurer = beanFactory
+                    .getBeanProvider(TransactionManagementConfigurer.class)
+                    .getIfUnique();
+            return configurer != null
+                    ? configurer.annotationDrivenTransactionManager()
+                    : beanFactory.getBean(TransactionManager.class);
+        } catch (BeansException e) {
+            throw new InvalidSupervisorSetupException(
+                    who + " has @Transactional, but its transaction manager is not found: " + e.getMessage(),
+                    "Define one, mark one with @Primary, or name it in the annotation.",
+                    e);
+        }
+    }
+
+    /** By its property, so that JPA need not be there. */
+    static @Nullable DataSource dataSourceOf(Object manager) {
+        BeanWrapper properties = new BeanWrapperImpl(manager);
+        return properties.isReadableProperty("dataSource")
+                        && properties.getPropertyValue("dataSource") instanceof DataSource found
+                ? found
+                : null;
+    }
+
+    /** The store may have a pool of its own for the same database. */
+    private void requireSameTable(String who, DataSource dataSource) {
+        String difference;
+        try {
+            difference = dataSource.equals(ofStore) || placeOfTable(dataSource).equals(placeOfTable(ofStore))
+                    ? null
+                    : "its table is another one";
+        } catch (DataAccessException e) {
+            difference = e.getMostSpecificCause().getMessage();
+        }
+        if (difference != null) {
+            throw new InvalidSupervisorSetupException(
+                    who
+                            + " must commit together with its child, but its transaction manager has another DataSource than the"
+                            + " table '" + table + "' of the supervisor: " + difference + ".",
+                    "Keep the supervisor's tables in the database of that transaction manager, or remove transactional = true.");
+        }
+    }
+
+    private Map<String, ?> placeOfTable(DataSource dataSource) {
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        jdbc.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
+        return SupportedDatabases.requireForMode(ofStore) == Dialect.POSTGRESQL
+                ? jdbc.queryForMap(
+                        "SELECT current_database() AS d, extract(epoch FROM pg_postmaster_start_time()) AS s, CAST(to_regclass(?) AS oid) AS t",
+                        table)
+                : jdbc.queryForMap("SELECT DATABASE() AS d, DATABASE_PATH() AS p, CURRENT_SCHEMA AS s");
+    }
+
+    private int sizeOf(DataSource dataSource) {
+        DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(beanFactory
+                        .getBeanProvider(DataSourcePoolMetadataProvider.class)
+                        .orderedStream()
+                        .toList())
+                .getDataSourcePoolMetadata(dataSource);
+        Integer most = pool == null ? null : pool.getMax();
+        return most == null || most < 1 ? USUAL_POOL : most;
+    }
+
+    /** Creates what reports the SQL that is not part of a turn. Called once, before the first transactional child starts. */
+    OutsideSql watchAll() {
+        OutsideSql outside =
+                new OutsideSql(beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore));
+        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
+        return outside;
+    }
+}

@@ -1,0 +1,176 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.boot.internal.listeners.Broker;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.child.DurableClasses;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Finds the methods that run in the transaction of their turn, and refuses those that could not be atomic. Any thread. */
+public final class TransactionalMethods {
+
+    private static final Set<String> RETRYABLE = Set.of(
+            "org.springframework.resilience.annotation.Retryable",
+            "org.springframework.retry.annotation.Retryable",
+            "io.github.resilience4j.retry.annotation.Retry");
+    private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
+
+    private final TransactionManagers managers;
+    private final SingletonSupplier<TransactionAttributeSource> attributes;
+    private final SingletonSupplier<OutsideSql> outside;
+    private final Map<Key, Optional<Found>> found = new ConcurrentHashMap<>();
+    private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+
+    private record Key(Class<?> type, Method method) {}
+
+    /** @param name for the transaction, as Spring would name it */
+    record Found(String name, TransactionAttribute attribute, TransactionManagers.Manager manager) {}
+
+    public TransactionalMethods(ConfigurableListableBeanFactory beanFactory, TransactionManagers managers) {
+        this.managers = managers;
+        this.outside = SingletonSupplier.of(managers::watchAll);
+        this.attributes = SingletonSupplier.of(() -> beanFactory
+                .getBeanProvider(TransactionAttributeSource.class)
+                .getIfUnique(() -> new AnnotationTransactionAttributeSource(false)));
+    }
+
+    OutsideSql outside() {
+        return outside.obtain();
+    }
+
+    /** Refuses a class of transactional children whose turns could not be atomic. */
+    public void checkChild(Class<?> type) {
+        if (checked.contains(type)) {
+            return;
+        }
+        managers.requireDatabase(type.getName());
+        String why = DurableClasses.whyNotAtomic(type);
+        if (why != null) {
+            throw new InvalidSupervisorSetupException(why + ".", "Remove reentrant = true, or transactional = true.");
+        }
+        Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
+                .filter(method ->
+                        !Modifier.isStatic(method.getModifiers()) && !Modifier.isPrivate(method.getModifiers()))
+                .filter(method -> !isOutsideTurns(type, method))
+                .forEach(method -> find(type, method));
+        outside();
+        checked.add(type);
+    }
+
+    /** With {@code @Transactional} on the class, Spring would apply it to these too. */
+    private static boolean isOutsideTurns(Class<?> type, Method method) {
+        String name = method.getName();
+        return name.equals("onStart") || name.equals("onStop") || isOfState(type, method);
+    }
+
+    /** Whether it only captures, restores or converts the state. */
+    public static boolean isOfState(Class<?> type, Method method) {
+        return Stateful.class.isAssignableFrom(type)
+                && Stream.of(Stateful.class.getMethods())
+                        .anyMatch(each -> each.getName().equals(method.getName())
+                                && each.getParameterCount() == method.getParameterCount());
+    }
+
+    /** Refuses a scheduled method whose SQL could not commit with the end of its run. */
+    public void checkJob(Class<?> type, Method method) {
+        String who = nameOf(type, method);
+        managers.requireDatabase(who);
+        if (find(type, method) == null) {
+            throw new InvalidSupervisorSetupException(
+                    who
+                            + " has @OncePerCluster(transactional = true), but no @Transactional that may write. Its SQL would"
+                            + " commit apart from the end of its run.",
+                    "Put @Transactional on that method.");
+        }
+        if (hasAnnotation(type, method, Set.of(ASYNC))) {
+            throw refusal(who, "has @Async", "Remove @Async. The run has a thread of its own anyway.");
+        }
+        outside();
+    }
+
+    /** Null unless the method has a transaction that may write. */
+    @Nullable
+    Found find(Class<?> type, Method method) {
+        return found.computeIfAbsent(new Key(type, method), key -> Optional.ofNullable(read(type, method)))
+                .orElse(null);
+    }
+
+    private @Nullable Found read(Class<?> type, Method called) {
+        Method method = AopUtils.getMostSpecificMethod(called, type);
+        TransactionAttribute attribute = attributes.obtain().getTransactionAttribute(called, type);
+        if (attribute == null || attribute.isReadOnly()) {
+            return null;
+        }
+        String who = nameOf(type, method);
+        if (attribute.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRED) {
+            throw refusal(
+                    who,
+                    "has another propagation than REQUIRED",
+                    "Remove the propagation. For a method that writes nothing, set readOnly = true.");
+        }
+        if (endsLater(method)) {
+            throw refusal(
+                    who,
+                    "returns a " + method.getReturnType().getSimpleName() + " or suspends, so its work is asynchronous",
+                    "Let it return its result itself. If it writes nothing, remove @Transactional from it or set readOnly = true.");
+        }
+        if (hasAnnotation(type, method, RETRYABLE)) {
+            throw refusal(
+                    who,
+                    "is retried (@Retryable), and its next attempt would find the changes of the last one",
+                    "Remove that annotation. Runs, and calls with @Once or @RequestKey, are repeated after a conflict anyway.");
+        }
+        if (Child.class.isAssignableFrom(type) && Broker.listens(method)) {
+            throw refusal(
+                    who,
+                    "is called by the thread of a broker's listener",
+                    "Let the listener call a method of the child through its reference.");
+        }
+        return new Found(who, attribute, managers.find(who, attribute.getQualifier()));
+    }
+
+    private static boolean endsLater(Method method) {
+        Class<?> result = method.getReturnType();
+        return KotlinDetector.isSuspendingFunction(method)
+                || Stream.of(CompletionStage.class, Future.class, Flow.Publisher.class)
+                        .anyMatch(each -> each.isAssignableFrom(result))
+                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
+    }
+
+    private static boolean hasAnnotation(Class<?> type, Method method, Set<String> names) {
+        return Stream.of(method, type)
+                .map(each -> MergedAnnotations.from(each, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+                .anyMatch(annotations -> names.stream().anyMatch(annotations::isPresent));
+    }
+
+    private static String nameOf(Class<?> type, Method method) {
+        return type.getName() + "." + method.getName();
+    }
+
+    private static InvalidSupervisorSetupException refusal(String who, String why, String action) {
+        return new InvalidSupervisorSetupException(
+                who + " must commit together with its child, but " + why + ".", action);
+    }
+}

@@ -1,0 +1,242 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.AbstractTransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The transaction around the method of one turn. It begins outside Spring's proxy, whose interceptor joins it, and it stays
+ * open until the turn has written its row.
+ */
+public final class TurnTransaction implements Transaction {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(TurnTransaction.class);
+    private static final ThreadLocal<@Nullable TurnTransaction> CURRENT = new ThreadLocal<>();
+
+    /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
+    private static final int USUAL_SECONDS = 10;
+
+    private final TransactionalMethods.Found method;
+    private final RowInTransaction rows;
+    private final TransactionStatus status;
+    private final int limitSeconds;
+    private final long beganNanos = System.nanoTime();
+    private final List<Runnable> afterwards = new ArrayList<>(1);
+    private boolean rollbackWanted;
+    private @Nullable Steps steps;
+
+    /** The limit of the connection before the row was written; null until then. */
+    private @Nullable Integer usualMillis;
+
+    private TurnTransaction(TransactionalMethods.Found method, RowInTransaction rows) {
+        DefaultTransactionDefinition definition = new DefaultTransactionDefinition(method.attribute());
+        definition.setName(method.name());
+        int timeout = definition.getTimeout() > 0
+                ? definition.getTimeout()
+                : method.manager().spring().getDefaultTimeout();
+        this.method = method;
+        this.rows = rows;
+        this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
+        this.status = method.manager().spring().getTransaction(definition);
+    }
+
+    static Transaction begin(
+            String child, TransactionalMethods.Found method, RowInTransaction rows, OutsideSql outside) {
+        TurnTransaction transaction = new TurnTransaction(method, rows);
+        try {
+            TransactionSynchronizationManager.registerSynchronization(transaction.new First());
+            transaction.onConnection("begin", connection -> {
+                rows.begin(connection, transaction.limitSeconds);
+                return true;
+            });
+        } catch (RuntimeException e) {
+            transaction.rollBack();
+            throw e;
+        }
+        CURRENT.set(transaction);
+        transaction.afterwards.add(outside.watchBeside(child, method.name()));
+        return transaction;
+    }
+
+    static boolean isOfTurn(TransactionExecution transaction) {
+        TurnTransaction current = CURRENT.get();
+        return current != null && current.status.equals(transaction);
+    }
+
+    /** Runs an action when the transaction of this thread's turn has ended, or now if there is none. */
+    public static void afterwards(Runnable action) {
+        TurnTransaction current = CURRENT.get();
+        if (current == null) {
+            action.run();
+        } else {
+            current.afterwards.add(action);
+        }
+    }
+
+    /**
+     * Called when the method of a child has returned, inside Spring's interceptor. If it has asked for a rollback itself,
+     * its result counts. If only a bean has, whose exception it has caught, the commit fails.
+     */
+    public static void methodReturned() {
+        TurnTransaction current = CURRENT.get();
+        try {
+            if (current != null
+                    && TransactionAspectSupport.currentTransactionStatus()
+                            instanceof AbstractTransactionStatus joined) {
+                current.rollbackWanted |= joined.isLocalRollbackOnly();
+            }
+        } catch (NoTransactionException e) {
+            LOGGER.trace("No interceptor has joined the transaction", e);
+        }
+    }
+
+    @Override
+    public boolean mustRollBack(@Nullable Throwable failure) {
+        return failure == null ? rollbackWanted : method.attribute().rollbackOn(failure) || status.isRollbackOnly();
+    }
+
+    @Override
+    public boolean write(StoredChild row) {
+        return onConnection("write the row of the child", connection -> {
+            usualMillis = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(
+                    Runnable::run, (int) TimeUnit.SECONDS.toMillis(Math.max(USUAL_SECONDS, limitSeconds)));
+            return rows.write(connection, row);
+        });
+    }
+
+    /** Spring commits, because Hibernate and the listeners of the application may still write then. */
+    @Override
+    public void commit(Steps ofTurn) {
+        try {
+            steps = ofTurn;
+            TransactionSynchronizationManager.registerSynchronization(new Last());
+
+            method.manager().spring().commit(status);
+        } finally {
+            rollBack();
+        }
+    }
+
+    /** Comes after the listeners of the application, and after JPA's flush. So it waits for no lock while it holds the row. */
+    private final class Last implements TransactionSynchronization {
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            status.flush();
+            Objects.requireNonNull(steps).writeRow();
+        }
+    }
+
+    /** Comes before the listeners of the application. */
+    private final class First implements TransactionSynchronization {
+
+        @Override
+        public int getOrder() {
+            return Ordered.HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            onConnection("confirm the commit", connection -> {
+                rows.confirm(connection);
+                return true;
+            });
+            Objects.requireNonNull(steps).committed();
+        }
+
+        /** Not each pool resets the limit. */
+        @Override
+        public void afterCompletion(int outcome) {
+            Integer usual = usualMillis;
+            try {
+                if (usual != null) {
+                    connection().setNetworkTimeout(Runnable::run, usual);
+                }
+            } catch (SQLException | RuntimeException e) {
+                LOGGER.debug("The connection of a transaction is broken", e);
+            }
+        }
+    }
+
+    @Override
+    public boolean wasRefused(Throwable failure) {
+        return SpringTransactions.causesOf(failure).stream()
+                .anyMatch(each -> each instanceof SQLException sql && RowInTransaction.isRefusal(sql));
+    }
+
+    @Override
+    public void rollBack() {
+        try {
+            if (!status.isCompleted()) {
+                method.manager().spring().rollback(status);
+            }
+        } catch (RuntimeException e) {
+            LOGGER.debug("The rollback of {} has failed, so the server ends its transaction", method.name(), e);
+        } finally {
+            CURRENT.remove();
+            afterwards.forEach(TurnTransaction::runSafely);
+            afterwards.clear();
+        }
+    }
+
+    private static void runSafely(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            LOGGER.warn("An action after a transaction has failed", e);
+        }
+    }
+
+    @Override
+    public String explain(Throwable failure) {
+        return System.nanoTime() - beganNanos < TimeUnit.SECONDS.toNanos(limitSeconds)
+                ? ""
+                : ". The transaction was open for more than " + limitSeconds
+                        + " s, and the database ends one that is idle for so" + " long. If " + method.name()
+                        + " needs more time, set it in @Transactional(timeout = ...)";
+    }
+
+    private interface Sql {
+        boolean run(Connection connection) throws SQLException;
+    }
+
+    private boolean onConnection(String task, Sql sql) {
+        try {
+            return sql.run(connection());
+        } catch (SQLException e) {
+
+            throw new UncategorizedSQLException(task + RowInTransaction.adviceOn(e), null, e);
+        }
+    }
+
+    private Connection connection() {
+        if (TransactionSynchronizationManager.getResource(method.manager().dataSource())
+                instanceof ConnectionHolder holder) {
+            return holder.getConnection();
+        }
+        throw new IllegalStateException(
+                "the transaction manager of " + method.name()
+                        + " does not share its JDBC connection. With JPA, set a JpaDialect that does, such as that of Hibernate");
+    }
+}

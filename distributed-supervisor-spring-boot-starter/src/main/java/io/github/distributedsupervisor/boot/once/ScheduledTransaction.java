@@ -1,0 +1,30 @@
+package io.github.distributedsupervisor.boot.once;
+
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.boot.internal.transactions.TransactionalJob;
+import java.lang.reflect.Method;
+import java.util.List;
+
+/** The child that runs a scheduled method in the transaction that also ends its run. */
+@Durable(transactional = true)
+final class ScheduledTransaction extends ScheduledJob implements TransactionalJob {
+
+    private final Class<?> beanClass;
+    private final Method method;
+
+    ScheduledTransaction(List<Schedule> schedules, Jobs jobs, Class<?> beanClass, Method method) {
+        super(schedules, jobs::runInTransaction);
+        this.beanClass = beanClass;
+        this.method = method;
+    }
+
+    @Override
+    public Class<?> beanClass() {
+        return beanClass;
+    }
+
+    @Override
+    public Method method() {
+        return method;
+    }
+}
