@@ -53,12 +53,9 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
         if (copy != null) {
             return attach(text, copy);
         }
-        Exception answer = failed.crashed()
-                ? null
-                : new Copying(declared)
-                        .nearest(
-                                thrown,
-                                type -> type.getName().equals(failed.type()) || classes.formOf(type.getName()) != null);
+        Predicate<Class<?>> fits =
+                type -> type.getName().equals(failed.type()) || classes.formOf(type.getName()) != null;
+        Exception answer = failed.crashed() ? null : new Copying(declared).nearest(thrown, fits);
         return answer == null ? text : attach(answer, text);
     }
 

@@ -96,12 +96,8 @@ public record ExceptionWriter(ExceptionClasses classes, MessageCodec codec, Size
                 if (value != null && value == failure.getCause()) {
                     values.put(field.getName() + Thrown.Layer.IS_CAUSE, new byte[0]);
                 } else { // the class of an enum is known from the field, so it need not be allowed
-                    values.put(
-                            field.getName(),
-                            codec.encode(
-                                    field.getType().isEnum() && value instanceof Enum<?> constant
-                                            ? constant.name()
-                                            : value));
+                    Object sent = field.getType().isEnum() && value instanceof Enum<?> e ? e.name() : value;
+                    values.put(field.getName(), codec.encode(sent));
                 }
             } catch (IllegalAccessException e) {
                 return new Thrown.Layer(type.getName(), values, problem + "read");

@@ -85,16 +85,16 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
     @Override
     public void partitionLost(PartitionLostEvent event) {
         if (context.upkeep().losesRecordsWith(event.getLostBackupCount()) && lostPartitions.getAndIncrement() == 0) {
-            context.threads()
-                    .timer()
-                    .after(
-                            GATHER_MILLIS,
-                            () -> LOG.error(
-                                    "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
-                                            + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
-                                            + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
-                                    lostPartitions.getAndSet(0)));
+            context.threads().timer().after(GATHER_MILLIS, this::reportLostRecords);
         }
+    }
+
+    private void reportLostRecords() {
+        LOG.error(
+                "the records in {} partitions are lost, because too many nodes were lost at once. Their children are"
+                        + " gone, except for those that run on the remaining nodes. Start them again, unless the lost nodes"
+                        + " were only cut off. To prevent this, raise distributed-supervisor.backup-count or add a store",
+                lostPartitions.getAndSet(0));
     }
 
     @Override

@@ -80,12 +80,8 @@ public record ActionRunner(
         } else if (action instanceof Action.HandOff handOff) {
             withWhole(handOff.record(), control(), repair::handOff);
         } else if (action instanceof Action.Suspect suspect && maySuspect(suspect.record())) {
-            withWhole(
-                    suspect.record(),
-                    control(),
-                    record -> poisonRecords.suspect(
-                            new Action.Suspect(record, suspect.ranMillis()),
-                            () -> checks.names(List.of(record.name()), 0)));
+            Runnable check = () -> checks.names(List.of(suspect.name()), 0);
+            withWhole(suspect.record(), control(), record -> poisonRecords.suspect(record, suspect.ranMillis(), check));
         } else if (action instanceof Action.Quarantine quarantine) {
             withWhole(quarantine.record(), control(), poisonRecords::quarantine);
         } else if (action instanceof Action.Wake sleeping) {

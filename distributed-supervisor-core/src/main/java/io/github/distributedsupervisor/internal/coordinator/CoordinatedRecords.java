@@ -111,9 +111,8 @@ public record CoordinatedRecords(NodeContext context) {
 
     /** Releases a child that has not started on its host, so that another node can claim it. */
     void giveBack(ChildRecord record) {
-        context.saves()
-                .compareAndSet(
-                        record, record.released(null, null, context.time().epochMillis()));
+        long now = context.time().epochMillis();
+        context.saves().compareAndSet(record, record.released(null, null, now));
     }
 
     /** Writes a tombstone for a child that nobody runs. If it has never started, the caller of its start is told. */

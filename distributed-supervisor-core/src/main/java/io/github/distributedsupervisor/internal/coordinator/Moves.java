@@ -10,8 +10,9 @@ import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
-import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Window;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +51,10 @@ public final class Moves {
         this.host = host;
         this.checks = checks;
         this.arrivals = arrivals;
-        long slowMillis = 2 * context.settings().handoffTimeout().toMillis();
-        this.forBalance = new Window(
-                context.threads(),
-                () -> limit(
-                        anyLeaves
-                                ? context.settings().failoverSlice()
-                                : context.settings().maxConcurrentMoves()),
-                slowMillis);
+        Settings settings = context.settings();
+        long slowMillis = 2 * settings.handoffTimeout().toMillis();
+        IntSupplier balancing = () -> limit(anyLeaves ? settings.failoverSlice() : settings.maxConcurrentMoves());
+        this.forBalance = new Window(context.threads(), balancing, slowMillis);
         this.fromLeavingNodes = new Window(context.threads(), () -> limit(Integer.MAX_VALUE), slowMillis);
     }
 
@@ -177,23 +175,20 @@ public final class Moves {
                 done.accept(RETRY_MILLIS); // after an OK too, in case the claim that the old host sends is lost
             }
         };
+        CoordinatedRecords.goOn(() -> askHost(request, self, released), released);
+    }
+
+    private void askHost(Action.RequestRelease request, String self, Consumer<NodeReply> replyTo) {
+        String name = request.name();
         long incarnation = request.record().incarnation();
-        CoordinatedRecords.goOn(
-                () -> {
-                    // only the new coordinator knows how many children may move to it
-                    if (!self.equals(context.directory().coordinatorOf(name))) {
-                        released.accept(NodeReply.RETRY);
-                    } else if (request.host().equals(self)) {
-                        releaseHere(name, incarnation, request.target(), released);
-                    } else {
-                        context.peers()
-                                .ask(
-                                        request.host(),
-                                        new NodeRequest.ChildRequest.Release(name, incarnation, request.target()),
-                                        released);
-                    }
-                },
-                released);
+        // only the new coordinator knows how many children may move to it
+        if (!self.equals(context.directory().coordinatorOf(name))) {
+            replyTo.accept(NodeReply.RETRY);
+        } else if (request.host().equals(self)) {
+            releaseHere(name, incarnation, request.target(), replyTo);
+        } else {
+            context.peers().ask(request.host(), new ChildRequest.Release(name, incarnation, request.target()), replyTo);
+        }
     }
 
     private boolean runsHere(String name) {

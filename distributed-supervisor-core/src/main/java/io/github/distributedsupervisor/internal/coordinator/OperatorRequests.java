@@ -81,11 +81,7 @@ public record OperatorRequests(
         } else if (!(request instanceof ChildRequest.Unpin)) {
             plan(request, child, replyTo);
         } else {
-            pin(
-                    child,
-                    null,
-                    replyTo,
-                    () -> replyTo.accept(NodeReply.ok(child.record().incarnation())));
+            pin(child, null, replyTo, () -> replyTo.accept(ok(child)));
         }
     }
 
@@ -140,7 +136,7 @@ public record OperatorRequests(
         host.changeRuns(
                 child,
                 spec -> Objects.requireNonNullElse(planned(request, spec), spec),
-                () -> replyTo.accept(NodeReply.ok(child.record().incarnation())),
+                () -> replyTo.accept(ok(child)),
                 () -> replyTo.accept(NodeReply.RETRY));
     }
 
@@ -154,7 +150,7 @@ public record OperatorRequests(
 
     private void restart(ChildRequest.Restart request, HostedChild child, Consumer<NodeReply> replyTo) {
         if (child.record().incarnation() > request.incarnation()) {
-            replyTo.accept(NodeReply.ok(child.record().incarnation())); // a repeated request: it has restarted
+            replyTo.accept(ok(child)); // a repeated request: it has restarted
         } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
@@ -177,7 +173,7 @@ public record OperatorRequests(
         }
         pin(child, pin, replyTo, () -> {
             if (target.equals(context.directory().self())) {
-                replyTo.accept(NodeReply.ok(child.record().incarnation()));
+                replyTo.accept(ok(child));
             } else {
                 host.stops().release(child.name, 0, target, false, replyTo);
             }
@@ -233,6 +229,10 @@ public record OperatorRequests(
                 .findFirst()
                 .map(node -> new NodePin(NodeNames.lasting(nodes, node), required))
                 .orElse(null);
+    }
+
+    private static NodeReply ok(HostedChild child) {
+        return NodeReply.ok(child.record().incarnation());
     }
 
     private static NodeReply unavailable() {

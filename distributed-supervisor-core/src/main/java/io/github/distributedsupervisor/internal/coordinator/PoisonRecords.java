@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.internal.decisions.Action;
 import io.github.distributedsupervisor.internal.host.ChildEvents;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -29,17 +28,14 @@ public record PoisonRecords(RecordClaims records, ChildEvents events, UnaryOpera
      *
      * @param then runs after the attempt, also when it failed
      */
-    void suspect(Action.Suspect suspect, Runnable then) {
-        ChildRecord record = suspect.record();
-        String when = suspect.ranMillis() == 0
+    void suspect(ChildRecord record, long ranMillis, Runnable then) {
+        String when = ranMillis == 0
                 ? "while this child was starting on it"
-                : suspect.ranMillis() + " ms after this child had started on it";
+                : ranMillis + " ms after this child had started on it";
         ChildFailure failure = failure(record, nodeOf(record) + " died " + when);
         LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), failure.message());
-        records.compareAndSet(
-                        record,
-                        record.suspected(suspect.ranMillis(), failure, time.epochMillis()),
-                        Condition.hostIsGone(record))
+        ChildRecord suspected = record.suspected(ranMillis, failure, time.epochMillis());
+        records.compareAndSet(record, suspected, Condition.hostIsGone(record))
                 .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
     }
 

@@ -109,7 +109,9 @@ public final class RestoredPartitions {
         if (checked.containsAll(coordinated)) {
             first.complete(true);
             if (sweep && !underWay && records.needsWriteBack()) {
-                execute(this::writeBack);
+                inBackground(
+                        "the records are written back at the next sweep",
+                        () -> records.writeBack(partitions.keysWhere((partition, owner) -> true)));
             }
         } else if (!underWay && (failure == null || sweep)) {
             Set<Integer> unchecked = new HashSet<>(coordinated);
@@ -157,33 +159,30 @@ public final class RestoredPartitions {
                 placeholders.stream().filter(ChildRecord::isUnreadableInStore).toList();
         if (!inStore.isEmpty() && !underWay && time.millis() - mendedMillis >= MEND_MILLIS) {
             mendedMillis = time.millis();
-            execute(() -> mend(inStore, wake));
+            inBackground("cannot look again for records that cannot be read", () -> {
+                records.reloadUnreadable(inStore);
+                wake.run();
+            });
         }
     }
 
-    private void writeBack() {
-        try {
-            records.writeBack(partitions.keysWhere((partition, owner) -> true));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (Exception e) {
-            LOG.debug("the records are written back at the next sweep", e);
-        } finally {
-            over();
-        }
+    /** A step that waits for the store. */
+    private interface Upkeep {
+        void run() throws Exception;
     }
 
-    private void mend(List<ChildRecord> standIns, Runnable wake) {
-        try {
-            records.reloadUnreadable(standIns);
-            wake.run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (Exception e) {
-            LOG.debug("cannot look again for records that cannot be read", e);
-        } finally {
-            over();
-        }
+    private void inBackground(String ifFailed, Upkeep step) {
+        execute(() -> {
+            try {
+                step.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (Exception e) {
+                LOG.debug(ifFailed, e);
+            } finally {
+                over();
+            }
+        });
     }
 
     private synchronized void over() {

@@ -102,18 +102,14 @@ public final class DeclarationPolls {
                             thread));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .thenApplyAsync(
-                        all -> {
-                            Map<Long, Declarations> declarations = new TreeMap<>();
-                            known.values().forEach(each -> declarations.put(each.id(), each.declarations()));
-                            return new Result(
-                                    declarations,
-                                    silent.isEmpty()
-                                            && members.equals(
-                                                    context.directory().members()),
-                                    earlier);
-                        },
-                        thread);
+                .thenApplyAsync(all -> resultOf(members, silent, earlier), thread);
+    }
+
+    private Result resultOf(Set<String> asked, Set<String> silent, Set<String> earlier) {
+        Map<Long, Declarations> declarations = new TreeMap<>();
+        known.values().forEach(each -> declarations.put(each.id(), each.declarations()));
+        boolean complete = silent.isEmpty() && asked.equals(context.directory().members());
+        return new Result(declarations, complete, earlier);
     }
 
     /** Returns whether the member has answered the question. */

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -162,22 +163,15 @@ public final class DeclarationWatch {
         if (!context.settings().behaviour().applyDeclarations() || !record.established() || matches(record)) {
             return null;
         }
-        return context.threads()
-                .timer()
-                .limit(
-                        polls.poll()
-                                .thenApplyAsync(
-                                        poll -> {
-                                            StoredSpec change = rules(poll)
-                                                    .about(record.spec())
-                                                    .change();
-                                            if (change != null) {
-                                                logChange(record.spec(), change);
-                                            }
-                                            return Optional.ofNullable(change);
-                                        },
-                                        thread),
-                        BEFORE_START_MILLIS);
+        var change = polls.poll().thenApplyAsync(poll -> changeOf(record.spec(), poll), thread);
+        return context.threads().timer().limit(change, BEFORE_START_MILLIS);
+    }
+
+    private Optional<StoredSpec> changeOf(StoredSpec spec, DeclarationPolls.Result poll) {
+        Optional<StoredSpec> change =
+                Optional.ofNullable(rules(poll).about(spec).change());
+        change.ifPresent(wanted -> logChange(spec, wanted));
+        return change;
     }
 
     /** The rules for the answers of the other nodes and the declarations of this one. */
@@ -264,49 +258,41 @@ public final class DeclarationWatch {
             return CompletableFuture.completedFuture(true);
         }
         watched.put(name, record.revision());
-        return polls.poll()
-                .thenComposeAsync(
-                        poll -> {
-                            notice(poll);
-                            DeclarationRules rules = rules(poll);
-                            Verdict verdict = rules.about(record.spec());
-                            StoredSpec change = verdict.change();
-                            if (change != null) {
-                                return apply(record, change);
-                            }
-                            report(name, verdict.finding());
-                            if (context.lookup().sleeping().includes(record) && watched.size() > MOST_LISTED) {
-                                watched.remove(name); // there can be millions of them
-                                findings.remove(name);
-                            }
-                            return CompletableFuture.completedFuture(rules.complete() == poll.complete());
-                        },
-                        thread);
+        return polls.poll().thenComposeAsync(poll -> judge(record, poll), thread);
+    }
+
+    private CompletableFuture<Boolean> judge(ChildRecord record, DeclarationPolls.Result poll) {
+        String name = record.name();
+        notice(poll);
+        DeclarationRules rules = rules(poll);
+        Verdict verdict = rules.about(record.spec());
+        StoredSpec change = verdict.change();
+        if (change != null) {
+            return apply(record, change);
+        }
+        report(name, verdict.finding());
+        if (context.lookup().sleeping().includes(record) && watched.size() > MOST_LISTED) {
+            watched.remove(name); // there can be millions of them
+            findings.remove(name);
+        }
+        return CompletableFuture.completedFuture(rules.complete() == poll.complete());
     }
 
     private CompletableFuture<Boolean> apply(ChildRecord record, StoredSpec change) {
-        return coordinators
-                .apply(ChildRequest.Update.of(record, change))
-                .handleAsync(
-                        (reply, failure) -> {
-                            if (failure == null && reply.isOk()) {
-                                findings.remove(record.name());
-                                updated.set(true);
-                                logChange(record.spec(), change);
-                            } else if (failure != null || reply.status() == NodeReply.Status.DECLINED) {
-                                report(
-                                        record.name(),
-                                        new SpecDifference(
-                                                record.name(),
-                                                "does not follow the declarations yet: "
-                                                        + (failure == null
-                                                                ? reply.text()
-                                                                : "it is busy, or its node does not answer"),
-                                                "The supervisor keeps trying. Restart the child if it hangs"));
-                            }
-                            return false;
-                        },
-                        thread);
+        String name = record.name();
+        BiFunction<NodeReply, @Nullable Throwable, Boolean> answered = (reply, failure) -> {
+            if (failure == null && reply.isOk()) {
+                findings.remove(name);
+                updated.set(true);
+                logChange(record.spec(), change);
+            } else if (failure != null || reply.status() == NodeReply.Status.DECLINED) {
+                String why = failure == null ? reply.text() : "it is busy, or its node does not answer";
+                String advice = "The supervisor keeps trying. Restart the child if it hangs";
+                report(name, new SpecDifference(name, "does not follow the declarations yet: " + why, advice));
+            }
+            return false;
+        };
+        return coordinators.apply(ChildRequest.Update.of(record, change)).handleAsync(answered, thread);
     }
 
     private static void logChange(StoredSpec before, StoredSpec change) {
@@ -326,13 +312,10 @@ public final class DeclarationWatch {
             findings.remove(name);
         } else if (own != null && !finding.equals(findings.get(name))) {
             // all children of a template have the same texts
-            findings.put(
-                    name,
-                    new SpecDifference(
-                            name,
-                            finding.difference().intern(),
-                            finding.advice().intern()));
-            warnings.warn("child '" + name + "' " + finding.difference() + ". " + finding.advice());
+            String difference = finding.difference().intern();
+            String advice = finding.advice().intern();
+            findings.put(name, new SpecDifference(name, difference, advice));
+            warnings.warn("child '" + name + "' " + difference + ". " + advice);
         }
     }
 }

@@ -69,19 +69,16 @@ public final class Drain {
      * for example because all nodes were drained at the same time.
      */
     public CompletableFuture<Boolean> rest(Duration timeout) {
-        return begin(timeout)
-                .thenComposeAsync(
-                        known -> {
-                            if (isAlone()) {
-                                LOG.warn("this node keeps its children, because no other node can take them now");
-                                return takeAgain().thenApplyAsync(ready -> false, thread);
-                            }
-                            return handOffChildren()
-                                    .thenComposeAsync(
-                                            empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread),
-                                            thread);
-                        },
-                        thread);
+        return begin(timeout).thenComposeAsync(known -> restUnlessAlone(), thread);
+    }
+
+    private CompletableFuture<Boolean> restUnlessAlone() {
+        if (isAlone()) {
+            LOG.warn("this node keeps its children, because no other node can take them now");
+            return takeAgain().thenApplyAsync(ready -> false, thread);
+        }
+        return handOffChildren()
+                .thenComposeAsync(empty -> announce(NodeState.RESTING).thenApplyAsync(told -> empty, thread), thread);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -90,13 +91,9 @@ public final class SplitMerge implements LifecycleListener {
     /** Stops all children of this node and keeps their states in memory. Completes when all have stopped. */
     public CompletableFuture<@Nullable Void> stopChildren() {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        context.threads()
-                .control()
-                .execute(() -> host.stops()
-                        .fence(unsaved)
-                        .whenCompleteAsync(
-                                (done, failure) -> ended.complete(null),
-                                context.threads().control()));
+        Executor control = context.threads().control();
+        control.execute(
+                () -> host.stops().fence(unsaved).whenCompleteAsync((done, failure) -> ended.complete(null), control));
         return ended;
     }
 
