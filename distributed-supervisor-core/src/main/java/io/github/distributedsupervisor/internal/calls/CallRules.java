@@ -47,10 +47,6 @@ public record CallRules(
     }
 
     /** Without limits and settings, for a child that runs outside a supervisor. */
-    public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec) {
-        return plain(loader, packages, codec, Defaults.V0_2);
-    }
-
     public static CallRules plain(ClassLoader loader, Set<String> packages, MessageCodec codec, Defaults defaults) {
         return of(
                 Set.of(),

@@ -16,12 +16,7 @@ public class ClusterTime implements Time {
     private boolean fixed;
     private volatile long jumpedMillis;
 
-    /** @param clock the clock of this machine */
-    public ClusterTime(Time clock) {
-        this(clock, 0);
-    }
-
-    /** @param correctionMillis by how much the clock of the store is ahead of that of this machine */
+    /** @param correctionMillis by how much the clock of the store is ahead of {@code clock}, which is that of this machine */
     public ClusterTime(Time clock, long correctionMillis) {
         this.clock = clock;
         this.jumpedMillis = clock.millis();

@@ -29,18 +29,13 @@ public record Group(
     public static final long FOREVER = Long.MAX_VALUE;
 
     /** Stands for a row that does not exist, or is not known yet. */
-    public static final Group NONE = new Group(-1, 0, Set.of(), 0, 0, 0);
+    public static final Group NONE = new Group(-1, 0, Set.of(), 0, 0, 0, false);
 
     /** The first beat of a list that replaces one which the database has lost. No term counts so far by itself. */
     private static final long REWRITTEN = 1L << 40;
 
     /** Begins a marked list. Earlier releases cannot read such a list, because it is not in the order of its words. */
     public static final String MARK = "~rows ";
-
-    /** Without the mark. */
-    public Group(long term, long beat, Set<String> nodes, long waitMillis, long leaseMillis, long toleranceMillis) {
-        this(term, beat, nodes, waitMillis, leaseMillis, toleranceMillis, false);
-    }
 
     public Group {
         nodes = Collections.unmodifiableSet(new TreeSet<>(nodes));

@@ -21,7 +21,7 @@ class LostNodesTest {
 
     private final QuorumGuardTest.Clocks clocks = new QuorumGuardTest.Clocks();
     private final LostNodes lost = new LostNodes(
-            clocks, new NoQuorum(new ClusterTime(clocks), new Lease(Duration.ofSeconds(3), clocks, () -> true)));
+            clocks, new NoQuorum(new ClusterTime(clocks, 0), new Lease(Duration.ofSeconds(3), clocks, () -> true)));
 
     private ClusterView see(Map<String, NodeState> states) {
         ClusterView view = new ClusterView(

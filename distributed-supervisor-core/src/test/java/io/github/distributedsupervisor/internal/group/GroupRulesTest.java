@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupRulesTest {
 
-    private static final Group ROW = new Group(10, 0, Set.of("a", "b"), 0, 3_000, 120_000);
+    private static final Group ROW = new Group(10, 0, Set.of("a", "b"), 0, 3_000, 120_000, false);
     private final GroupRules rules = new GroupRules();
 
     private static Standing node(String id, Group row, @Nullable Set<String> proposal, boolean beaten) {
@@ -29,7 +29,7 @@ class GroupRulesTest {
     void allListedNodesMustAgreeInTheSameTerm() {
         assertThat(agree(node("a"), node("b"))).isTrue();
         assertThat(agree(node("a"), node("c"))).isFalse();
-        assertThat(agree(node("a"), node("b", new Group(11, 0, ROW.nodes(), 0, 3_000, 120_000), null, true)))
+        assertThat(agree(node("a"), node("b", new Group(11, 0, ROW.nodes(), 0, 3_000, 120_000, false), null, true)))
                 .isFalse();
     }
 

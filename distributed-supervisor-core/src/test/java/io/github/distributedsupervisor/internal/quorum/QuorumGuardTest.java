@@ -21,7 +21,7 @@ public class QuorumGuardTest {
 
     private final Clocks clocks = new Clocks();
     private final QuorumGuard guard =
-            new QuorumGuard(Quorum.majority(), new ClusterTime(clocks), new Lease(LEASE, clocks, () -> true));
+            new QuorumGuard(Quorum.majority(), new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
 
     public static final class Clocks implements Time {
         private long nanos = -5_000_000_000L;
@@ -335,7 +335,7 @@ public class QuorumGuardTest {
         loseMajority();
         see("a", "d");
         QuorumGuard another =
-                new QuorumGuard(Quorum.majority(), new ClusterTime(clocks), new Lease(LEASE, clocks, () -> true));
+                new QuorumGuard(Quorum.majority(), new ClusterTime(clocks, 0), new Lease(LEASE, clocks, () -> true));
         another.learn(guard.electorate(), true);
         another.sees(Set.of("a", "d"), Set.of(), Set.of("a", "d"));
         another.acceptLosses();

@@ -155,8 +155,8 @@ final class SimulatedNode {
         this.storeCalls = new SimulatedStore(this, simulation);
         this.threads = new SimulatedThreads(this, simulation);
         this.time = simulation.uses(Mitigation.CLUSTER_TIME)
-                ? new ClusterTime(clock)
-                : new ClusterTime(clock) {
+                ? new ClusterTime(clock, 0)
+                : new ClusterTime(clock, 0) {
                     @Override
                     public long epochMillis() {
                         return clock.epochMillis();

@@ -56,7 +56,7 @@ final class WeakRules extends GroupRules {
                 old, nodes, author, peers, waiting && simulation.uses(Mitigation.WAIT_PASSED_ON), epochMillis);
         return simulation.uses(Mitigation.WAIT_AFTER_DROP)
                 ? next
-                : new Group(next.term(), 0, nodes, 0, next.leaseMillis(), next.toleranceMillis());
+                : new Group(next.term(), 0, nodes, 0, next.leaseMillis(), next.toleranceMillis(), false);
     }
 
     @Override

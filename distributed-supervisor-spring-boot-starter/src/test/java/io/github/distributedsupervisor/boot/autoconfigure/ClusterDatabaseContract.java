@@ -62,7 +62,7 @@ abstract class ClusterDatabaseContract extends RowTableContract {
     }
 
     static Group row(long term, String... nodes) {
-        return new Group(term, 0, Set.of(nodes), 4_000, 3_000, Group.FOREVER);
+        return new Group(term, 0, Set.of(nodes), 4_000, 3_000, Group.FOREVER, false);
     }
 
     @Test
@@ -164,7 +164,7 @@ abstract class ClusterDatabaseContract extends RowTableContract {
                     IntStream.range(0, 3_000).mapToObj(i -> A + "0" + i).collect(Collectors.toSet());
             nodes.add(B);
             GroupStore group = groupOf(context);
-            group.insert(new Group(1, 0, nodes, 0, 0, 0));
+            group.insert(new Group(1, 0, nodes, 0, 0, 0, false));
             assertThat(group.beat(group.read())).isTrue();
 
             for (String other : List.of(A, "%", B.substring(1), B.replace("eth0", ""), B.replace("aa", "AA"))) {
