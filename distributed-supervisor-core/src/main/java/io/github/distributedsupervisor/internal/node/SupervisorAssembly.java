@@ -34,7 +34,6 @@ import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.coordinator.ActionRunner;
 import io.github.distributedsupervisor.internal.coordinator.Arrivals;
 import io.github.distributedsupervisor.internal.coordinator.Assignments;
-import io.github.distributedsupervisor.internal.coordinator.AuditRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Auditor;
 import io.github.distributedsupervisor.internal.coordinator.Checks;
 import io.github.distributedsupervisor.internal.coordinator.ChildDifferences;
@@ -43,7 +42,6 @@ import io.github.distributedsupervisor.internal.coordinator.ChildRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Claims;
 import io.github.distributedsupervisor.internal.coordinator.CoordinatedRecords;
 import io.github.distributedsupervisor.internal.coordinator.Coordinator;
-import io.github.distributedsupervisor.internal.coordinator.MembershipRequestHandler;
 import io.github.distributedsupervisor.internal.coordinator.Moves;
 import io.github.distributedsupervisor.internal.coordinator.OpenRequests;
 import io.github.distributedsupervisor.internal.coordinator.OperatorRequests;
@@ -64,6 +62,7 @@ import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.Channels;
@@ -411,16 +410,9 @@ public final class SupervisorAssembly {
         LostNodes lost = new LostNodes(time, guard);
         PoisonRecords poisonRecords = new PoisonRecords(context.claims(), host.events, lost::nameOf, time);
         OpenRequests open = new OpenRequests(threads);
-        ActionRunner runner = new ActionRunner(
-                context,
-                host,
-                checks,
-                coordinator,
-                claims,
-                host.newRecordRepair(context),
-                poisonRecords,
-                assignments,
-                moves);
+        RecordRepair repair = host.newRecordRepair(context);
+        ActionRunner runner =
+                new ActionRunner(context, host, checks, coordinator, claims, repair, poisonRecords, assignments, moves);
         ReconcileLoop.RecordListener readers = (compared, coordinated, hosted) -> {
             conversion.ifPresent(each -> each.see(compared, coordinated, hosted));
             declarations.see(
@@ -464,9 +456,12 @@ public final class SupervisorAssembly {
                         surroundings.undrain(),
                         guard,
                         open),
-                new MembershipRequestHandler(directory, guard, keeper.policy),
-                new AuditRequestHandler(assignments, queries, checks),
-                queries);
+                queries,
+                directory,
+                guard,
+                keeper.policy,
+                assignments,
+                checks);
         Drain drain = new Drain(context, host, unsaved, checks::all);
         SplitMerge merge = new SplitMerge(context, host, unsaved, keeper);
         return links.parts.set(new NodeParts(
