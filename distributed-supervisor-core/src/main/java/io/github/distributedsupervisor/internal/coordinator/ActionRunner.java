@@ -92,12 +92,13 @@ public record ActionRunner(
             } else {
                 claims.remove(remove.record());
             }
-        } else if (action instanceof Action.Forget forget
-                && context.takeovers()
-                        .mayForget(
-                                forget.record().incarnation(), forget.record().changedAt())) {
+        } else if (action instanceof Action.Forget forget && mayForget(forget.record())) {
             context.upkeep().purge(forget.record());
         }
+    }
+
+    private boolean mayForget(ChildRecord tombstone) {
+        return context.takeovers().mayForget(tombstone.incarnation(), tombstone.changedAt());
     }
 
     private boolean maySuspect(ChildRecord record) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
@@ -26,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  * first, so that it is not lost when the host dies. Control thread only.
  */
 public record OperatorRequests(
-        NodeContext context, ChildHost host, CoordinatedRecords records, Coordinator coordinator) {
+        NodeContext context,
+        NodeDirectory directory,
+        ChildHost host,
+        CoordinatedRecords records,
+        Coordinator coordinator) {
 
     /** Handles a request. Answers NONE when there is no such child, or when the request cannot be applied to it. */
     void handle(ChildRequest.Forwarded request, Consumer<NodeReply> replyTo) {
@@ -41,8 +46,7 @@ public record OperatorRequests(
                 replyTo.accept(NodeReply.NONE);
             } else if (node == null || waitsForAnotherNode(record, node)) {
                 nowhere(request, record, replyTo);
-            } else if (node.equals(context.directory().self())
-                    || !context.directory().view().alive(node)) {
+            } else if (node.equals(directory.self()) || !directory.view().alive(node)) {
                 replyTo.accept(NodeReply.RETRY); // the child is about to start, here or on another node
             } else {
                 context.peers().ask(node, request, replyTo);
@@ -55,9 +59,9 @@ public record OperatorRequests(
      * until a quorum agrees, because the child may still run on the other side of a split.
      */
     private boolean waitsForAnotherNode(ChildRecord record, String node) {
-        Set<String> members = context.directory().members();
+        Set<String> members = directory.members();
         return !members.contains(node)
-                && context.directory().view().placementOf(record.spec()) == null
+                && directory.view().placementOf(record.spec()) == null
                 && context.takeovers().isClear(members);
     }
 
@@ -91,7 +95,7 @@ public record OperatorRequests(
             replyTo.accept(refusal);
             return;
         }
-        ClusterView view = context.directory().view();
+        ClusterView view = directory.view();
         StoredSpec next = merged(request, child.record());
         boolean stays = !next.notes().suspended()
                 && next.pin() == null
@@ -123,7 +127,7 @@ public record OperatorRequests(
         }
         String type = request.spec().type();
         return type.equals(record.spec().type())
-                        || !context.directory().view().nodesFor(type).isEmpty()
+                        || !directory.view().nodesFor(type).isEmpty()
                 ? null
                 : NodeReply.declined("no node that accepts children knows the type '" + type + "'");
     }
@@ -154,13 +158,7 @@ public record OperatorRequests(
         } else if (child.record().incarnation() < request.incarnation()) {
             replyTo.accept(NodeReply.RETRY); // this instance does not run here yet
         } else {
-            host.stops()
-                    .release(
-                            child.name,
-                            child.record().incarnation(),
-                            context.directory().self(),
-                            true,
-                            replyTo);
+            host.stops().release(child.name, child.record().incarnation(), directory.self(), true, replyTo);
         }
     }
 
@@ -172,7 +170,7 @@ public record OperatorRequests(
             return;
         }
         pin(child, pin, replyTo, () -> {
-            if (target.equals(context.directory().self())) {
+            if (target.equals(directory.self())) {
                 replyTo.accept(ok(child));
             } else {
                 host.stops().release(child.name, 0, target, false, replyTo);
@@ -187,7 +185,7 @@ public record OperatorRequests(
     private void nowhere(ChildRequest.Forwarded request, ChildRecord record, Consumer<NodeReply> replyTo) {
         if (request instanceof ChildRequest.Restart) {
             String target = record.target();
-            boolean restarting = target != null && context.directory().view().alive(target);
+            boolean restarting = target != null && directory.view().alive(target);
             replyTo.accept(restarting ? NodeReply.ok(record.incarnation()) : NodeReply.NONE);
         } else if (request instanceof ChildRequest.Move move) {
             NodePin pin = pinTo(move.target(), record);
@@ -217,15 +215,12 @@ public record OperatorRequests(
      * now.
      */
     private @Nullable NodePin pinTo(String target, ChildRecord record) {
-        List<SupervisorNode> nodes = context.directory().nodes();
+        List<SupervisorNode> nodes = directory.nodes();
         NodePin present = record.spec().pin();
         boolean required = present != null && present.required();
         return nodes.stream()
                 .filter(node -> node.id().equals(target))
-                .filter(node -> context.directory()
-                        .view()
-                        .nodesFor(record.spec().type())
-                        .contains(node.id()))
+                .filter(node -> directory.view().nodesFor(record.spec().type()).contains(node.id()))
                 .findFirst()
                 .map(node -> new NodePin(NodeNames.lasting(nodes, node), required))
                 .orElse(null);

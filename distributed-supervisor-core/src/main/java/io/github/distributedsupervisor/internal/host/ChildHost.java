@@ -189,6 +189,32 @@ public class ChildHost implements ProcessOwner {
                 .toList();
     }
 
+    /**
+     * Makes sure that an instance which was assigned to this node does not start here any more. Returns false when a
+     * child with this name is already here.
+     */
+    public boolean renounce(ChildRecord record) {
+        return children.renounce(record);
+    }
+
+    /**
+     * Whether no child with this name is here. Checked before a record is removed, because a child may have arrived
+     * since that was decided.
+     */
+    public boolean hasNothingOf(String name) {
+        return find(name) == null;
+    }
+
+    /** Whether the instance of this record, which has ended, ran on this node. */
+    public boolean hadLast(ChildRecord record) {
+        return children.had(record);
+    }
+
+    /** Completes when this node had its lease at the time of the call. It may never complete. */
+    public CompletableFuture<@Nullable Void> confirmation() {
+        return parts.node().confirmation();
+    }
+
     // ---- control thread
 
     /**
@@ -249,30 +275,27 @@ public class ChildHost implements ProcessOwner {
         life.start(child);
     }
 
-    /**
-     * Makes sure that an instance which was assigned to this node does not start here any more. Returns false when a
-     * child with this name is already here.
-     */
-    public boolean renounce(ChildRecord record) {
-        return children.renounce(record);
-    }
-
     /** Whether an instance has left this node, so that it must not start here again. */
     protected boolean hasLeft(ChildRecord record) {
         return children.had(record);
     }
 
-    /**
-     * Whether no child with this name is here. Checked before a record is removed, because a child may have arrived
-     * since that was decided.
-     */
-    public boolean hasNothingOf(String name) {
-        return find(name) == null;
+    /** Changes the planned runs of a child. */
+    public void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise) {
+        Runnable changed = () -> {
+            dueRuns.setAlarm(child);
+            then.run();
+        };
+        change(child, record -> record.withSpec(update.apply(record.spec())), changed, otherwise);
     }
 
-    /** Whether the instance of this record, which has ended, ran on this node. */
-    public boolean hadLast(ChildRecord record) {
-        return children.had(record);
+    /**
+     * Changes the record of a child after its earlier changes are written, then runs an action.
+     *
+     * @param otherwise runs instead when the change was not written
+     */
+    public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
+        child.writer.change(update, then, otherwise);
     }
 
     // ---- the events of processes, on their threads
@@ -376,11 +399,6 @@ public class ChildHost implements ProcessOwner {
         return child == null ? Map.of() : RunPlanner.reminders(child.writer.plannedSpec());
     }
 
-    /** Completes when this node had its lease at the time of the call. It may never complete. */
-    public CompletableFuture<@Nullable Void> confirmation() {
-        return parts.node().confirmation();
-    }
-
     @Override
     public void stateNotCaptured(RunningChild process, String why) {
         life.onControl(process, child -> events.stateNotCaptured(child, why));
@@ -403,24 +421,6 @@ public class ChildHost implements ProcessOwner {
             }
         });
         return changed;
-    }
-
-    /** Changes the planned runs of a child. */
-    public void changeRuns(HostedChild child, UnaryOperator<StoredSpec> update, Runnable then, Runnable otherwise) {
-        Runnable changed = () -> {
-            dueRuns.setAlarm(child);
-            then.run();
-        };
-        change(child, record -> record.withSpec(update.apply(record.spec())), changed, otherwise);
-    }
-
-    /**
-     * Changes the record of a child after its earlier changes are written, then runs an action.
-     *
-     * @param otherwise runs instead when the change was not written
-     */
-    public void change(HostedChild child, UnaryOperator<ChildRecord> update, Runnable then, Runnable otherwise) {
-        child.writer.change(update, then, otherwise);
     }
 
     /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */

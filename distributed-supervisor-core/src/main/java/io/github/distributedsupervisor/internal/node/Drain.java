@@ -133,9 +133,8 @@ public final class Drain {
 
     private void allow(Duration timeout) {
         deadline = time.millis() + timeout.toMillis();
-        host.stops()
-                .drainsWithin(
-                        new DrainTime(deadline, context.settings().behaviour().methodsUseDrainTime()));
+        boolean forMethods = context.settings().behaviour().methodsUseDrainTime();
+        host.stops().drainsWithin(new DrainTime(deadline, forMethods));
     }
 
     private CompletableFuture<Boolean> begin(Duration timeout) {

@@ -441,7 +441,7 @@ public final class SupervisorAssembly {
         Timer leaseThread = threads.ownThread("lease");
         LeaseKeeper keeper =
                 new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks, restored), leaseThread);
-        OperatorRequests operators = new OperatorRequests(context, host, records, coordinator);
+        OperatorRequests operators = new OperatorRequests(context, directory, host, records, coordinator);
         ChildQueries queries = new ChildQueries(context, host, types, differences, declarations::answer);
         RequestHandler requests = new RequestHandler(
                 host,
