@@ -72,6 +72,7 @@ public final class PartitionInternals {
      * Removes the listeners from this member at once, and from the others in the background. Hazelcast's public methods
      * wait for every member, also for one that hangs or shuts down.
      */
+    @SuppressWarnings("FutureReturnValueIgnored") // nobody must wait for the other members
     public void removeListeners(UUID migration, UUID loss) {
         partitions.removeMigrationListenerAsync(migration);
         partitions.removePartitionLostListenerAsync(loss);
