@@ -30,7 +30,7 @@ final class WaitsAndQueues {
             "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
             // timeout
             "TransactionalCommits", // a change of the host, before the row is written: 2 s
-"SplitMerge", // children to stop before a merge: 5 s
+            "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
 
     /** These wait without a timeout, for something that always ends. */
@@ -65,7 +65,7 @@ final class WaitsAndQueues {
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "Permits", // one entry for each instance whose transaction waits
-"RecordCheck", // the records that it has taken out of the map
+            "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start
             // control: a few entries for each child and request, refused while it hangs; audits: 256 or 32 MB;

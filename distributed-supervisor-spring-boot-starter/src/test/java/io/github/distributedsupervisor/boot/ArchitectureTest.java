@@ -68,6 +68,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
                         .and(resideOutsideOfPackage(ROOT + ".internal.group"))
+                        .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
                         .and(DescribedPredicate.describe(
                                 "are no interfaces of the stores",
                                 type -> !STORE_TYPES.contains(outermost(type).getSimpleName()))))

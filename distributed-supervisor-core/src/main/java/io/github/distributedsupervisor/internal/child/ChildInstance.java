@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
@@ -114,8 +115,9 @@ final class ChildInstance {
         } catch (Exception e) {
             boolean listed = crashes.isListed(e);
             if (e instanceof RetryLaterException || commits.setbackOf(e, !listed) != null) {
-                ending.regardAs(Crash.SETBACK);
-            } else if (listed) {
+                throw new NotCommittedException("it cannot start now: " + LogText.explain(e), e);
+            }
+            if (listed) {
                 answerOfStart = Reply.Failed.of(
                         e, false, false, parts.services().calls().writer().write(e));
             }

@@ -210,14 +210,15 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     /** Returns false when there is none. */
     private boolean takeTurn() {
         thread.countStep();
-        if (timers.anyDue()) {
+        boolean messageFirst = turns.resumeMessage();
+        if (!messageFirst && timers.anyDue()) {
             Work due = timers.takeNext();
             if (due != null) {
                 turns.take(due);
             }
             return true;
         }
-        if (instance.background.runNext(false)) {
+        if (!messageFirst && instance.background.runNext(false)) {
             return true;
         }
         Delivery delivery = turns.holdTooMuch() ? null : mailbox.poll();
@@ -461,6 +462,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     private void beginStop() {
         stage.updateAndGet(current -> current == Stage.OVER ? current : Stage.STOPPING);
+        turns.rest();
         turns.cutShort();
         timers.close();
     }
@@ -541,7 +543,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean isTransactional() {
-        return child.isTransactional();
+        return turns.areTransactional();
     }
 
     @Override

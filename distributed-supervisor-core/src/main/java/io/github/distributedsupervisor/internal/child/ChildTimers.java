@@ -4,10 +4,10 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class ChildTimers {
     private final Runnable wake;
 
     // created on first use, because most children have no timers
-    private volatile @Nullable Queue<Entry> due;
+    private volatile @Nullable Deque<Entry> due;
     private volatile Set<Entry> active = Collections.emptySet();
 
     private volatile boolean closed;
@@ -80,6 +80,13 @@ final class ChildTimers {
         }
     }
 
+    /** Like {@link #now}, ahead of the timers that are due. On the child's thread. */
+    void first(Supplier<Work> work) {
+        if (!closed) {
+            dueQueue().addFirst(new Entry(work, false));
+        }
+    }
+
     ChildContext.Timer repeatedly(Duration initialDelay, Duration period, Runnable action) {
         Entry entry = new Entry(() -> Work.of(action), true);
         return register(entry, () -> timer.atFixedRate(initialDelay, period, entry::fire));
@@ -101,11 +108,11 @@ final class ChildTimers {
     }
 
     /** Creates both collections if they do not exist. */
-    private synchronized Queue<Entry> dueQueue() {
-        Queue<Entry> queue = due;
+    private synchronized Deque<Entry> dueQueue() {
+        Deque<Entry> queue = due;
         if (queue == null) {
             active = ConcurrentHashMap.newKeySet();
-            queue = new ConcurrentLinkedQueue<>();
+            queue = new ConcurrentLinkedDeque<>();
             due = queue;
         }
         return queue;
@@ -116,7 +123,7 @@ final class ChildTimers {
     }
 
     boolean anyDue() {
-        Queue<Entry> queue = due;
+        Deque<Entry> queue = due;
         return queue != null && !queue.isEmpty();
     }
 

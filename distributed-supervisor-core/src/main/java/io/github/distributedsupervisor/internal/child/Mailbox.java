@@ -138,8 +138,10 @@ public final class Mailbox {
     }
 
     /** Gives the same reply to all calls that wait, except those that a receipt may answer. */
-    public void answerCalls(Reply reply) {
-        removeIf(each -> each.hasCaller() && each.envelope().kind() != Envelope.Kind.INVOKE_ONCE, reply);
+    public void answerCalls(Reply reply, boolean hasReceipts) {
+        removeIf(
+                each -> each.hasCaller() && !(hasReceipts && each.envelope().kind() == Envelope.Kind.INVOKE_ONCE),
+                reply);
     }
 
     /**

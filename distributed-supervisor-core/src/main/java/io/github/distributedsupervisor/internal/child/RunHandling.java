@@ -58,7 +58,7 @@ final class RunHandling {
 
         @Override
         public void putBack() {
-            timers.now(() -> workFor(due));
+            timers.first(() -> workFor(due));
         }
 
         @Override

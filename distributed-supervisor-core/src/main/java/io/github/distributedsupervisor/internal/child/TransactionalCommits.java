@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -94,7 +95,7 @@ final class TransactionalCommits implements CommitPolicy {
             return told(new Setback(
                     "has executed nothing, because it cannot begin a transaction: " + LogText.explain(e), false));
         }
-        CurrentChild.set(InTransaction.BEFORE_COMMIT);
+        CurrentChild.set(InTransaction.OPEN);
         return null;
     }
 
@@ -122,6 +123,7 @@ final class TransactionalCommits implements CommitPolicy {
         boolean noFault = failure instanceof NotCommittedException
                 || cause == Transactions.Cause.DATABASE
                 || (cause == Transactions.Cause.CONTENTION && isCrash)
+                || (transaction != null && transaction.meetsSetback(failure))
                 || (transaction != null && parts.ending().wasInterrupted()); // a stop can cause any exception
         if (!noFault || failure instanceof Error) {
             return null;
@@ -145,6 +147,7 @@ final class TransactionalCommits implements CommitPolicy {
     }
 
     void rollBack() {
+        CurrentChild.set(InTransaction.ENDED);
         Objects.requireNonNull(transaction).rollBack();
         CurrentChild.set(InTransaction.NO);
     }
@@ -224,11 +227,16 @@ final class TransactionalCommits implements CommitPolicy {
         @Override
         public void committed() {
             stage = Stage.COMMITTED;
-            CurrentChild.set(InTransaction.AFTER_COMMIT);
+            ended();
             if (change.terminates()) {
                 parts.ending().decideTermination();
             }
             saves.committedElsewhere(change, Objects.requireNonNull(record).committed());
+        }
+
+        @Override
+        public void ended() {
+            CurrentChild.set(InTransaction.ENDED);
         }
 
         /** Ends the hold on the record. Returns false for a failure that has come after the commit. */

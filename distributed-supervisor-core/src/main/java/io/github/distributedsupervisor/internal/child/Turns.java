@@ -48,6 +48,7 @@ final class Turns {
     private @Nullable Work asker;
 
     private boolean openTurnsAreLimited;
+    private boolean messageWasPutBack;
 
     /** The commit of the termination, for which the last answers wait; null until one does. */
     private @Nullable CompletableFuture<Checkpoint> termination;
@@ -79,8 +80,10 @@ final class Turns {
         TransactionalCommits commits = transactional;
         if (commits != null && !commits.mayBegin(work.method())) {
             work.putBack();
+            messageWasPutBack = work.delivery() != null;
             return;
         }
+        messageWasPutBack = false;
         CurrentChild current = enter(work);
         try {
             switch (work.admit()) {
@@ -164,7 +167,7 @@ final class Turns {
         Throwable crash = ending.failure();
         if (crash != null && policy.savesState()) {
             work.takenBack(crash);
-        } else if (work.commits() || transactional != null) { // a rollback must find no earlier change
+        } else if (work.commits() || (transactional != null && !anyOpen)) { // a rollback must find no earlier change
             commitAndRelease(work);
         }
         work.finished();
@@ -289,7 +292,17 @@ final class Turns {
         return commits != null && commits.queue.waits();
     }
 
-    /** Called when the child gives its thread back. */
+    /** Whether a message has waited for its transaction. A timer must not come first, or it would lose its place. */
+    boolean resumeMessage() {
+        return messageWasPutBack && mailbox.hasNext();
+    }
+
+    /** From when it is known that the child may start as such. Can be called on any thread. */
+    boolean areTransactional() {
+        return transactional != null;
+    }
+
+    /** Called when the child gives its thread back, or begins to stop. */
     void rest() {
         TransactionalCommits commits = transactional;
         if (commits != null) {

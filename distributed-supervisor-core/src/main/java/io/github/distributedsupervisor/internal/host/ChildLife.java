@@ -203,7 +203,7 @@ final class ChildLife {
         } else if (CrashRestarts.repeatsStart(child.record(), thrown)) {
             LOG.warn("child '{}' failed to start again: {}", child.name, failure.summary());
             if (answer != null) {
-                child.mailbox.answerCalls(answer);
+                child.mailbox.answerCalls(answer, child.record().hasReceipts(time.epochMillis()));
             }
             restart(child, failure);
         } else {

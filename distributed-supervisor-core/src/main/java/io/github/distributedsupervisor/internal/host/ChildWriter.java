@@ -120,7 +120,8 @@ final class ChildWriter {
                                 ended(own, Outcome.of(true, written));
                                 return Checkpoint.STORED;
                             },
-                            Runnable::run);
+                            Runnable::run)
+                    .copy(); // a child that gives up its wait must not keep the hold from ending
         }
 
         @Override

@@ -334,7 +334,7 @@ final class UnsavedRecords {
     }
 
     private static boolean canBeDropped(@Nullable ChildRecord record) {
-        return record == null || record.failedToStart();
+        return record == null || (record.failedToStart() && !record.transactional());
     }
 
     /** Makes a refused record ready again, unless a newer one has done that. */

@@ -20,9 +20,9 @@ public final class CurrentChild {
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
         NO,
-        BEFORE_COMMIT,
+        OPEN,
         /** The listeners of the transaction run. */
-        AFTER_COMMIT
+        ENDED
     }
 
     private CurrentChild() {}
@@ -37,12 +37,12 @@ public final class CurrentChild {
      */
     public static void requireNoTransaction(String receiver, boolean waits) {
         CurrentChild current = CURRENT.get();
-        if (current.transaction == InTransaction.BEFORE_COMMIT) {
+        if (current.transaction == InTransaction.OPEN) {
             throw new IllegalStateException("child '" + current.name + "' must not send anything to child '" + receiver
                     + "' from its transaction, because a rollback could not take that back. Set a reminder and send from its"
                     + " run, or cast from a @TransactionalEventListener");
         }
-        if (current.transaction == InTransaction.AFTER_COMMIT && waits) {
+        if (current.transaction == InTransaction.ENDED && waits) {
             throw new IllegalStateException("child '" + current.name + "' must not wait for child '" + receiver
                     + "' in a listener of its transaction, which still holds its connection. Use a cast or callAsync");
         }

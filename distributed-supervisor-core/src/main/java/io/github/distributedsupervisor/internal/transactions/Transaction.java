@@ -14,6 +14,9 @@ public interface Transaction {
 
         /** Called as soon as the commit is certain, before the listeners of the application run. */
         void committed();
+
+        /** Called when the transaction has ended in any way, before the listeners that wait for that. */
+        default void ended() {}
     }
 
     /** @param failure what the method has thrown; null when it has returned */
@@ -30,6 +33,11 @@ public interface Transaction {
 
     /** Throws nothing, because a transaction that is never committed has no effect. */
     void rollBack();
+
+    /** Whether this transaction knows an exception to be no fault of the child, beyond {@link Transactions#causeOf}. */
+    default boolean meetsSetback(Throwable failure) {
+        return false;
+    }
 
     /** What may have caused a failure, as a sentence that follows its text. Empty if nothing is known. */
     default String explain(Throwable failure) {

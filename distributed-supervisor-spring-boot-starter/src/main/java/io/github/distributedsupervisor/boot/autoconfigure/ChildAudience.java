@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.transactions.AfterTransaction;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.util.Map;
@@ -41,7 +42,12 @@ final class ChildAudience {
         return !alive.get() && !mailbox.isOpen() && mailboxes.remove(mailbox, alive);
     }
 
+    /** An event from the transaction of a turn waits for the commit, because a rollback could not take it back. */
     void tell(String event, ChildMailbox.Task task) {
+        AfterTransaction.ifCommitted(() -> tellNow(event, task));
+    }
+
+    private void tellNow(String event, ChildMailbox.Task task) {
         mailboxes.forEach((mailbox, alive) -> {
             if (!forgetIfGone(mailbox, alive)) {
                 var unused = mailbox.submit(task)

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
-import io.github.distributedsupervisor.internal.child.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;

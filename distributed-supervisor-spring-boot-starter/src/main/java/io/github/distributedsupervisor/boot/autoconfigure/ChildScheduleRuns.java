@@ -3,7 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
-import io.github.distributedsupervisor.internal.child.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -12,6 +14,7 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+        hints.proxies().registerJdkProxy(Connection.class).registerJdkProxy(Statement.class);
         hints.resources().registerPattern(Dialect.SCRIPTS + "*.sql");
         for (String type : List.of(
                 "com.zaxxer.hikari.HikariDataSource",
@@ -23,7 +26,10 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
                 "org.postgresql.util.PSQLException",
                 "org.postgresql.util.PSQLWarning",
                 "org.postgresql.util.ServerErrorMessage",
-                "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource")) {
+                "org.springframework.jdbc.datasource.AbstractDriverBasedDataSource",
+                "org.springframework.jdbc.datasource.DataSourceTransactionManager",
+                "org.springframework.orm.jpa.JpaTransactionManager",
+                "jakarta.persistence.EntityManagerFactory")) {
             hints.reflection().registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
         }
     }

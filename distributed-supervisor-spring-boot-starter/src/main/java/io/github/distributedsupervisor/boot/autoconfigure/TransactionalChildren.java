@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
-import io.github.distributedsupervisor.internal.child.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /** Refuses at the start what is declared transactional, but could not be atomic. */

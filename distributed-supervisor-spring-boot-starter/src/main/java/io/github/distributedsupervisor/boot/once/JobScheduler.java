@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
+import io.github.distributedsupervisor.boot.internal.transactions.AfterTransaction;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.ConfigurablePropertyAccessor;
@@ -47,7 +47,11 @@ interface JobScheduler {
         @Override
         public JobScheduler inTransaction() {
             ErrorHandler given = handler != null ? handler : TaskUtils.getDefaultErrorHandler(true);
-            return new Known(failure -> TurnTransaction.afterwards(() -> given.handleError(failure)), decorator);
+            Known later = new Known(failure -> AfterTransaction.always(() -> given.handleError(failure)), decorator);
+            return (run, method) -> {
+                AfterTransaction.ifCommitFails(given::handleError);
+                later.execute(run, method);
+            };
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
@@ -9,6 +10,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
@@ -27,11 +29,14 @@ final class ScheduledMethod implements Runnable {
     private final ConfigurableListableBeanFactory beanFactory;
     private final String beanName;
     private final Method method;
+    private final boolean transactional;
 
     ScheduledMethod(ConfigurableListableBeanFactory beanFactory, String beanName, Method method) {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
         this.method = method;
+        OncePerCluster once = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
+        this.transactional = once != null && once.transactional();
     }
 
     @Override
@@ -44,6 +49,9 @@ final class ScheduledMethod implements Runnable {
                 .observation(null, CONVENTION, () -> context, registry)
                 .observe(() -> {
                     call(bean);
+                    if (transactional) {
+                        TurnTransaction.flush();
+                    }
                     context.setComplete(true);
                 });
     }

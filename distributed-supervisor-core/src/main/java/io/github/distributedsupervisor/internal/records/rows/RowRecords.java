@@ -186,7 +186,8 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public boolean isOutage(ChildFailure failure) {
-        return failure.type().equals(RecordStoreException.class.getName());
+        return failure.type().equals(RecordStoreException.class.getName())
+                || failure.type().equals(NotCommittedException.class.getName());
     }
 
     @Override

@@ -23,9 +23,8 @@ public final class RowInTransaction {
     /** Invalid values, constraints, conflicts, errors of triggers, and a lock that was not granted. */
     private static final Pattern REFUSED_COMMIT = Pattern.compile("(22|23|42|P0)...|40001|40P01|55P03");
 
-    /** Connections, conflicts, resources, shutdowns, locks and a read-only server, then H2's states for a lock and a closed database. */
-    private static final Pattern PASSING =
-            Pattern.compile("(08|40|53|57P|58).+|55P03|25P03|25006|HYT00|900(07|67|98)|90121");
+    /** Connections, conflicts, resources, shutdowns and locks, then H2's states for a lock and a closed database. */
+    private static final Pattern PASSING = Pattern.compile("(08|40|53|57P|58).+|55P03|25P03|HYT00|900(07|67|98)|90121");
 
     private final OwnedRowWrites writes;
     private final Statements statements;
@@ -97,5 +96,10 @@ public final class RowInTransaction {
                 ? ", which is impossible because the method has caught the exception of a statement. PostgreSQL commits nothing"
                         + " after that. Avoid the error, for example with ON CONFLICT, or let the exception pass"
                 : "";
+    }
+
+    /** In a transaction that may write, this means that the server has become a replica. */
+    public static boolean isReadOnly(SQLException failure) {
+        return "25006".equals(failure.getSQLState());
     }
 }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,6 +11,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -27,20 +27,10 @@ final class OutsideSql {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(OutsideSql.class);
 
-    private final DataSource dataSource;
     private final ThreadLocal<@Nullable Watch> watches = new ThreadLocal<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-    /** @param bare null when the turn has a transaction */
-    private record Watch(
-            String child,
-            String method,
-            String advice,
-            @Nullable WritesWithoutTransaction bare) {}
-
-    OutsideSql(DataSource dataSource) {
-        this.dataSource = dataSource;
-    }
+    private record Watch(String child, String method, String advice) {}
 
     /** Watches code that runs without a transaction of its turn, until the result is run. */
     Runnable watch(String child, Class<?> type, @Nullable Method method) {
@@ -52,35 +42,29 @@ final class OutsideSql {
         String advice = method == null || method.getName().equals("onStart")
                 ? "Set a reminder there, and write in an onSchedule with @Transactional"
                 : "Put @Transactional on that method of the child. It is not enough on a bean or on another method that it calls";
-        WritesWithoutTransaction bare = new WritesWithoutTransaction(dataSource, () -> report("without a transaction"));
-        watches.set(new Watch(child, name, advice, bare));
-        bare.bind();
-        return () -> {
-            watches.remove();
-            bare.unbind();
-        };
+        watches.set(new Watch(child, name, advice));
+        return watches::remove;
     }
 
     /** Watches for further transactions beside that of a turn, until the result is run. */
     Runnable watchBeside(String child, String method) {
         watches.set(new Watch(
-                child,
-                method,
-                "A transaction with REQUIRES_NEW, or of another manager, never rolls back with the turn",
-                null));
+                child, method, "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn"));
         return watches::remove;
+    }
+
+    /** Spring Boot's {@code JdbcClient} uses this bean too. */
+    void listenTo(JdbcTemplate template) {
+        DataSource given = template.getDataSource();
+        if (given != null) {
+            template.setDataSource(
+                    new WatchedDataSource(given, () -> watches.get() != null, () -> report("without a transaction")));
+        }
     }
 
     void listenTo(ConfigurableTransactionManager manager) {
         DataSource ofManager = TransactionManagers.dataSourceOf(manager);
         manager.addListener(new TransactionExecutionListener() {
-            @Override
-            public void beforeBegin(TransactionExecution transaction) {
-                Watch watch = watches.get();
-                if (watch != null && watch.bare() != null) {
-                    watch.bare().unbind();
-                }
-            }
 
             @Override
             public void beforeCommit(TransactionExecution transaction) {
@@ -133,7 +117,7 @@ final class OutsideSql {
             LOGGER.warn(
                     "The transactional child '{}' has written to a database {}, from {}. That SQL is not atomic with the"
                             + " child's state: after a crash it can be there without the state, or twice. {}. This is logged only once.",
-                    LogText.of(watch.child()),
+                    watch.child(),
                     how,
                     watch.method(),
                     watch.advice());

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /** The transactions of the application, for the children of one supervisor. */
@@ -47,7 +49,13 @@ public record SpringTransactions(TransactionalMethods methods, RowInTransaction 
 
                     @Override
                     public Transaction begin(String name) {
-                        return TurnTransaction.begin(name, found, rows, methods.outside());
+                        long began = System.nanoTime();
+                        try {
+                            return TurnTransaction.begin(
+                                    name, found, child instanceof TransactionalJob, rows, methods.outside());
+                        } finally {
+                            found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
+                        }
                     }
                 };
     }
@@ -77,15 +85,20 @@ public record SpringTransactions(TransactionalMethods methods, RowInTransaction 
 
     private static boolean isOfDatabase(Throwable failure) {
         return failure instanceof CannotGetJdbcConnectionException
-                || failure instanceof CannotCreateTransactionException
+                || (failure instanceof CannotCreateTransactionException
+                        && !(failure instanceof NestedTransactionNotSupportedException))
                 || (failure instanceof SQLException sql && RowInTransaction.isPassing(sql));
     }
 
-    private static boolean isContention(Throwable failure) {
+    static boolean isConflict(Throwable failure) {
         return failure instanceof ConcurrencyFailureException
+                || failure.getClass().getName().equals(STALE_ENTITY);
+    }
+
+    private static boolean isContention(Throwable failure) {
+        return isConflict(failure)
                 || failure instanceof QueryTimeoutException
                 || failure instanceof TransactionTimedOutException
-                || failure.getClass().getName().equals(STALE_ENTITY)
                 || (failure instanceof SQLException sql && RowInTransaction.isCancelled(sql));
     }
 }

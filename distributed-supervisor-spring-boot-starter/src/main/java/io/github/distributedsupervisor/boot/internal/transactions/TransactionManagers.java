@@ -4,10 +4,15 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import java.time.Duration;
 import java.util.IdentityHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
@@ -27,16 +32,35 @@ import org.springframework.util.StringUtils;
 /** Finds transaction managers as Spring does, and accepts only those whose transactions can write the rows of the children. */
 public final class TransactionManagers {
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(TransactionManagers.class);
+    private static final String HANDLING_MODE = "hibernate.connection.handling_mode";
+    private static final Duration LONG_WAIT = Duration.ofSeconds(2);
+
     /** The size of HikariCP's pool by default. */
     private static final int USUAL_POOL = 10;
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final DataSource ofStore;
+    private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
     private final Map<DataSource, Permits> permits = new IdentityHashMap<>();
 
     /** @param permits shared by all managers of the data source */
-    record Manager(AbstractPlatformTransactionManager spring, DataSource dataSource, Permits permits) {}
+    record Manager(
+            AbstractPlatformTransactionManager spring, DataSource dataSource, Permits permits, AtomicBoolean warned) {
+
+        /** Turns leave half of the pool free, so a long wait means that the application holds the rest. */
+        void noteWait(String child, Duration waited) {
+            if (waited.compareTo(LONG_WAIT) > 0 && !warned.getAndSet(true)) {
+                LOGGER.warn(
+                        "Child '{}' has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
+                                + " requests that call a child while they hold a connection. Call children outside transactions,"
+                                + " and set spring.jpa.open-in-view=false. This is logged only once.",
+                        child,
+                        waited.toMillis());
+            }
+        }
+    }
 
     public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
         this.beanFactory = beanFactory;
@@ -68,11 +92,12 @@ public final class TransactionManagers {
                     "Use the JdbcTransactionManager or the JpaTransactionManager of the database that has the table '"
                             + table + "'.");
         }
+        requireHeldConnection(who, manager);
         if (!permits.containsKey(dataSource)) {
             requireSameTable(who, dataSource);
             permits.put(dataSource, new Permits(Math.max(1, sizeOf(dataSource) / 2)));
         }
-        return new Manager(manager, dataSource, permits.get(dataSource));
+        return new Manager(manager, dataSource, permits.get(dataSource), warned);
     }
 
     private TransactionManager beanOf(String who, @Nullable String qualifier) {
@@ -101,6 +126,22 @@ public final class TransactionManagers {
                         && properties.getPropertyValue("dataSource") instanceof DataSource found
                 ? found
                 : null;
+    }
+
+    /** The warning by which PostgreSQL reports an unconfirmed commit is read from the connection afterwards. */
+    private static void requireHeldConnection(String who, Object manager) {
+        BeanWrapper properties = new BeanWrapperImpl(manager);
+        String path = "entityManagerFactory.properties";
+        if (properties.isReadableProperty(path)
+                && properties.getPropertyValue(path) instanceof Map<?, ?> settings
+                && String.valueOf(settings.get(HANDLING_MODE))
+                        .toUpperCase(Locale.ROOT)
+                        .contains("RELEASE")) {
+            throw new InvalidSupervisorSetupException(
+                    who + " must commit together with its child, but " + HANDLING_MODE
+                            + " lets Hibernate give the connection" + " back before that commit is confirmed.",
+                    "Remove that property. With spring.jpa.open-in-view=false, a connection is held only for a transaction anyway.");
+        }
     }
 
     /** The store may have a pool of its own for the same database. */
@@ -144,8 +185,8 @@ public final class TransactionManagers {
 
     /** Creates what reports the SQL that is not part of a turn. Called once, before the first transactional child starts. */
     OutsideSql watchAll() {
-        OutsideSql outside =
-                new OutsideSql(beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore));
+        OutsideSql outside = new OutsideSql();
+        beanFactory.getBeanProvider(JdbcTemplate.class).forEach(outside::listenTo);
         beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
         return outside;
     }

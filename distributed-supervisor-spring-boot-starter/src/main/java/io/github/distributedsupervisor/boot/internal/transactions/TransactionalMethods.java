@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.child.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;

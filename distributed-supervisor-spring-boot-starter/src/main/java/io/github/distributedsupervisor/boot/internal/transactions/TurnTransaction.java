@@ -1,12 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractTransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -41,28 +41,30 @@ public final class TurnTransaction implements Transaction {
     private final TransactionStatus status;
     private final int limitSeconds;
     private final long beganNanos = System.nanoTime();
-    private final List<Runnable> afterwards = new ArrayList<>(1);
+    private final AfterTransaction afterwards = new AfterTransaction();
+    private final boolean ofJob;
     private boolean rollbackWanted;
     private @Nullable Steps steps;
 
     /** The limit of the connection before the row was written; null until then. */
     private @Nullable Integer usualMillis;
 
-    private TurnTransaction(TransactionalMethods.Found method, RowInTransaction rows) {
+    private TurnTransaction(TransactionalMethods.Found method, boolean ofJob, RowInTransaction rows) {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition(method.attribute());
         definition.setName(method.name());
         int timeout = definition.getTimeout() > 0
                 ? definition.getTimeout()
                 : method.manager().spring().getDefaultTimeout();
         this.method = method;
+        this.ofJob = ofJob;
         this.rows = rows;
         this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
         this.status = method.manager().spring().getTransaction(definition);
     }
 
     static Transaction begin(
-            String child, TransactionalMethods.Found method, RowInTransaction rows, OutsideSql outside) {
-        TurnTransaction transaction = new TurnTransaction(method, rows);
+            String child, TransactionalMethods.Found method, boolean ofJob, RowInTransaction rows, OutsideSql outside) {
+        TurnTransaction transaction = new TurnTransaction(method, ofJob, rows);
         try {
             TransactionSynchronizationManager.registerSynchronization(transaction.new First());
             transaction.onConnection("begin", connection -> {
@@ -74,7 +76,8 @@ public final class TurnTransaction implements Transaction {
             throw e;
         }
         CURRENT.set(transaction);
-        transaction.afterwards.add(outside.watchBeside(child, method.name()));
+        transaction.afterwards.begin();
+        AfterTransaction.always(outside.watchBeside(child, method.name()));
         return transaction;
     }
 
@@ -83,13 +86,11 @@ public final class TurnTransaction implements Transaction {
         return current != null && current.status.equals(transaction);
     }
 
-    /** Runs an action when the transaction of this thread's turn has ended, or now if there is none. */
-    public static void afterwards(Runnable action) {
+    /** Sends the SQL that JPA has kept back, so that its failure is one of the method. */
+    public static void flush() {
         TurnTransaction current = CURRENT.get();
-        if (current == null) {
-            action.run();
-        } else {
-            current.afterwards.add(action);
+        if (current != null && !current.status.isRollbackOnly()) {
+            current.status.flush();
         }
     }
 
@@ -133,6 +134,11 @@ public final class TurnTransaction implements Transaction {
             TransactionSynchronizationManager.registerSynchronization(new Last());
 
             method.manager().spring().commit(status);
+        } catch (RuntimeException e) {
+            if (!(e instanceof NotCommittedException) && (usualMillis == null || wasRefused(e))) {
+                afterwards.commitFailed(e);
+            }
+            throw e;
         } finally {
             rollBack();
         }
@@ -143,6 +149,10 @@ public final class TurnTransaction implements Transaction {
 
         @Override
         public void beforeCommit(boolean readOnly) {
+            if (status.isRollbackOnly()) { // JPA would find that out only after the row is written
+                throw new UnexpectedRollbackException("The transaction of " + method.name()
+                        + " was marked as rollback-only, probably by an exception that the method has caught");
+            }
             status.flush();
             Objects.requireNonNull(steps).writeRow();
         }
@@ -162,13 +172,17 @@ public final class TurnTransaction implements Transaction {
                 rows.confirm(connection);
                 return true;
             });
+            afterwards.decided(true);
             Objects.requireNonNull(steps).committed();
         }
 
-        /** Not each pool resets the limit. */
         @Override
         public void afterCompletion(int outcome) {
-            Integer usual = usualMillis;
+            afterwards.decided(false);
+            if (steps != null) {
+                steps.ended();
+            }
+            Integer usual = usualMillis; // not each pool resets the limit
             try {
                 if (usual != null) {
                     connection().setNetworkTimeout(Runnable::run, usual);
@@ -177,6 +191,14 @@ public final class TurnTransaction implements Transaction {
                 LOGGER.debug("The connection of a transaction is broken", e);
             }
         }
+    }
+
+    /** For a job, each exception is an answer. That must not keep it from being repeated after a conflict. */
+    @Override
+    public boolean meetsSetback(Throwable failure) {
+        return SpringTransactions.causesOf(failure).stream()
+                .anyMatch(each -> (ofJob && SpringTransactions.isConflict(each))
+                        || (each instanceof SQLException sql && RowInTransaction.isReadOnly(sql)));
     }
 
     @Override
@@ -195,16 +217,7 @@ public final class TurnTransaction implements Transaction {
             LOGGER.debug("The rollback of {} has failed, so the server ends its transaction", method.name(), e);
         } finally {
             CURRENT.remove();
-            afterwards.forEach(TurnTransaction::runSafely);
-            afterwards.clear();
-        }
-    }
-
-    private static void runSafely(Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException e) {
-            LOGGER.warn("An action after a transaction has failed", e);
+            afterwards.end();
         }
     }
 

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.transactions;
+package io.github.distributedsupervisor.boot.transactional;
 
 import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Child;
@@ -60,6 +60,8 @@ class TransactionalShop {
         CALL,
         CAST,
         CAST_AFTER_COMMIT,
+        GIVE_AND_REFUSE,
+        CAST_AFTER_ROLLBACK,
         WAIT_AT_GATE,
         REFUSED_COMMIT,
         RETRY_LATER_ONCE,
@@ -81,6 +83,8 @@ class TransactionalShop {
     record BeforeCommit(Runnable action) {}
 
     record AfterCommit(Runnable action) {}
+
+    record AfterRollback(Runnable action) {}
 
     record Gift(String cart) {}
 
@@ -160,6 +164,11 @@ class TransactionalShop {
             event.action().run();
         }
 
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
+        public void on(AfterRollback event) {
+            event.action().run();
+        }
+
         @TransactionalEventListener
         public void on(AfterCommit event) {
             event.action().run();
@@ -215,6 +224,14 @@ class TransactionalShop {
                 case CAST -> other().addLater(line, Then.NOTHING);
                 case CAST_AFTER_COMMIT ->
                     events.publishEvent(new AfterCommit(() -> other().addLater(line, Then.NOTHING)));
+                case GIVE_AND_REFUSE -> {
+                    events.publishEvent(new Gift(context.name()));
+                    throw new Refused(line);
+                }
+                case CAST_AFTER_ROLLBACK -> {
+                    events.publishEvent(new AfterRollback(() -> other().addLater(line, Then.NOTHING)));
+                    throw new Refused(line);
+                }
                 case WAIT_AT_GATE -> await(GATES.get(line));
                 case REFUSED_COMMIT -> FaultyCommits.NEXT.set(FaultyCommits.Failure.REFUSED);
                 case RETRY_LATER_ONCE -> throw new RetryLaterException("not now");
@@ -302,6 +319,7 @@ class TransactionalShop {
 
         @Override
         public void addWithoutTransaction(String line) {
+            table.count(context.name());
             table.insert(context.name(), line);
         }
 

@@ -1,15 +1,15 @@
-package io.github.distributedsupervisor.boot.transactions;
+package io.github.distributedsupervisor.boot.transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.github.distributedsupervisor.boot.transactions.TransactionalShop.Cart;
-import io.github.distributedsupervisor.boot.transactions.TransactionalShop.Gift;
-import io.github.distributedsupervisor.boot.transactions.TransactionalShop.Refused;
-import io.github.distributedsupervisor.boot.transactions.TransactionalShop.Table;
-import io.github.distributedsupervisor.boot.transactions.TransactionalShop.Then;
+import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Cart;
+import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Gift;
+import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Refused;
+import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Table;
+import io.github.distributedsupervisor.boot.transactional.TransactionalShop.Then;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.SupervisorCluster;
@@ -120,6 +120,7 @@ class TransactionalChildrenTest {
         "rows, CRASH, as asked",
         "cart, REFUSE, b",
         "rows, REFUSE, b",
+        "cart, GIVE_AND_REFUSE, b",
         "cart, CATCH_FAILED_BEAN, rollback-only",
         "cart, FAIL_BEFORE_COMMIT, b",
         "cart, REFUSED_COMMIT, no commit",
@@ -265,6 +266,20 @@ class TransactionalChildrenTest {
     }
 
     @Test
+    void aCallWaitsForAFirstStartThatMeetsAnOutage() throws Exception {
+        refer("rows:" + UUID.randomUUID());
+        TransactionalShop.START_IN_OUTAGE.add(name);
+        CompletableFuture<Throwable> call =
+                CompletableFuture.supplyAsync(() -> catchThrowable(() -> cart.addKeyed("a", Then.NOTHING)));
+        await().until(() -> TransactionalShop.STARTS.containsKey(name) && starts() > 1);
+
+        TransactionalShop.START_IN_OUTAGE.remove(name);
+
+        assertThat(call.get()).isNull();
+        assertLines("a");
+    }
+
+    @Test
     void withoutAConnectionNothingRunsAndNothingIsLost() throws Exception {
         cart("cart");
         FaultyCommits manager = managerOfHost();
@@ -364,12 +379,13 @@ class TransactionalChildrenTest {
     @Test
     void anEventAndAListenerOfTheCommitWork() throws Exception {
         cart("cart");
+        assertThatThrownBy(() -> cart.add("x", Then.CAST_AFTER_ROLLBACK)).isInstanceOf(Refused.class);
         cart.add("b", Then.CAST_AFTER_COMMIT);
         shop.node(shop.awaitRunning(name).node()).applicationContext().publishEvent(new Gift(name));
 
         assertLines("a", "b", "gift");
         refer(name.replace(":", ":other-"));
-        await().untilAsserted(() -> assertLines("b"));
+        await().untilAsserted(() -> assertLines("x", "b"));
     }
 
     @Test

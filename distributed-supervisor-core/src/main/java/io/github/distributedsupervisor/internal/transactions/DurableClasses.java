@@ -1,6 +1,7 @@
-package io.github.distributedsupervisor.internal.child;
+package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.SupervisedChild;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ public final class DurableClasses {
 
     private DurableClasses() {}
 
-    static boolean isDurable(Class<?> type) {
+    public static boolean isDurable(Class<?> type) {
         return annotationsOf(type).findAny().isPresent();
     }
 
@@ -19,9 +20,14 @@ public final class DurableClasses {
 
     /** Why the turns of a transactional child of this class cannot be atomic; null when its annotations allow it. */
     public static @Nullable String whyNotAtomic(Class<?> type) {
-        return MessageTraits.of(type).reentrant()
+        return isReentrant(type)
                 ? type.getName() + " is transactional and reentrant, but a transaction holds one turn at a time"
                 : null;
+    }
+
+    private static boolean isReentrant(@Nullable Class<?> type) {
+        SupervisedChild annotation = type == null ? null : type.getAnnotation(SupervisedChild.class);
+        return annotation != null ? annotation.reentrant() : type != null && isReentrant(type.getSuperclass());
     }
 
     private static Stream<Durable> annotationsOf(@Nullable Class<?> type) {

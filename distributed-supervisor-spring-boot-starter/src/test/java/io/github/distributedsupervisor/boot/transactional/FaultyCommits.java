@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.transactions;
+package io.github.distributedsupervisor.boot.transactional;
 
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
