@@ -36,6 +36,19 @@ class RecordMergeTest {
         assertThat(RecordMerge.merge(larger, before, false)).isSameAs(larger);
     }
 
+    /** Otherwise a comparison with the store would take one for the other, and the child would stay STOPPING. */
+    @Test
+    void twoMergesWithOneChangeIdAreToldApart() {
+        ChildRecord removed = before.removed(null, 6_000);
+
+        ChildRecord here = RecordMerge.merge(removed, before, false);
+        ChildRecord there = RecordMerge.merge(before, removed, false);
+
+        assertThat(here.changeId()).isEqualTo(there.changeId());
+        assertThat(here.revision()).isEqualTo(there.revision());
+        assertThat(ChildRecord.same(here, there)).isFalse();
+    }
+
     @Test
     void equalRecordsStayUnchanged() {
         assertThat(RecordMerge.merge(before, before, false)).isSameAs(before);

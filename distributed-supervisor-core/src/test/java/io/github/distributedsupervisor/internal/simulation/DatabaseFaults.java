@@ -22,6 +22,7 @@ final class DatabaseFaults {
     private int whims;
 
     private boolean showsLockFiles = true;
+    private @Nullable SimulatedNode leaver;
 
     DatabaseFaults(Simulation simulation) {
         this.simulation = simulation;
@@ -137,6 +138,11 @@ final class DatabaseFaults {
             public @Nullable Set<String> proposal(
                     Standing self, Members members, boolean mayLeave, boolean closes, long now) {
                 Set<String> sensible = super.proposal(self, members, mayLeave, closes, now);
+                if (leaver != null && leaver.groupId().equals(self.id())) {
+                    simulation.database.cutOff(leaver);
+                    leaver = null;
+                    return Set.of();
+                }
                 if (whims == 0 || simulation.calm()) {
                     return sensible;
                 }
@@ -148,6 +154,11 @@ final class DatabaseFaults {
                 return any;
             }
         };
+    }
+
+    /** Lets a node propose a list without itself, and lose the database before that is written. */
+    void proposeToLeaveInVain(SimulatedNode node) {
+        leaver = node;
     }
 
     void hideLockFiles() {

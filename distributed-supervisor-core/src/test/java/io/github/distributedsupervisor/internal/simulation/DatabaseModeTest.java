@@ -3,9 +3,11 @@ package io.github.distributedsupervisor.internal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,6 +197,41 @@ class DatabaseModeTest {
 
         assertThat(last().node()).isSameAs(others.get(1));
         assertThat(roleOf(others.get(0)).reason()).contains("stored records");
+    }
+
+    @Test
+    void nodeWhoseProposalToLeaveWasOvertakenIsAdmittedAgain() {
+        add();
+        SimulatedNode undecided = add();
+        simulation.databaseFaults.proposeToLeaveInVain(undecided);
+        simulation.await(() -> !undecided.authority().isAdmitted());
+
+        add();
+        assertThat(database.row().nodes()).hasSize(3);
+        database.reconnect();
+        simulation.runFor(TOLERANCE);
+
+        assertThat(simulation.nodes()).allMatch(SimulatedNode::isActive);
+    }
+
+    /** With a higher revision, it would win a later merge against a checkpoint that its host has stored since. */
+    @Test
+    void copyOfAStoredRecordDoesNotLookNewer() {
+        SimulatedNode node = add();
+        String name = RowScript.NAME;
+        node.transport().asked(new ChildRequest.Start(RowScript.spec(name, node, LEASE), new UUID(0, 1)), reply -> {});
+        simulation.runFor(2 * TOLERANCE);
+        ChildRecord row = database.recordOf(name);
+        ChildRecord olderInstance = row.numbered(row.revision() + 10, new UUID(0, 2), row.incarnation() - 1);
+        var unused = node.records().compareAndSet(row, olderInstance);
+        simulation.runFor(LEASE);
+        assertThat(simulation.grid.record(name).revision()).isGreaterThan(row.revision());
+
+        add(); // it compares the records
+
+        assertThat(simulation.grid.record(name))
+                .extracting(ChildRecord::incarnation, ChildRecord::revision)
+                .containsExactly(row.incarnation(), row.revision());
     }
 
     @Test

@@ -188,6 +188,27 @@ class RowRulesTest {
         });
     }
 
+    /** With separate pauses, the nodes could miss each other for ever. */
+    @Test
+    void allNodesRetryTheMarkTogether() {
+        RowScript script = new RowScript();
+        SimulatedNode old = script.add(script.oldNode());
+        script.add();
+        SimulatedNode late = script.add();
+        script.database.cutOff(late);
+        old.drain();
+        script.simulation.await(() -> !script.database.row().lists(old.groupId()));
+        long attempt = script.database.row().term();
+        script.simulation.await(() -> script.database.row().term() > attempt);
+        long retry = script.database.row().term();
+        assertThat(script.database.row().marked()).isFalse();
+
+        script.database.reconnect();
+        script.simulation.await(() -> script.database.row().term() > retry);
+
+        assertThat(script.database.row().marked()).isTrue();
+    }
+
     @Test
     void markWaitsForAClaimThatTheDatabaseRefuses() {
         needs(Mitigation.MARK_WHEN_SAVED, "marked", script -> {

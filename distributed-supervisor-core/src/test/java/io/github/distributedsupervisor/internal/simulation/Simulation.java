@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -366,6 +367,15 @@ final class Simulation {
 
     void runFor(long millis) {
         runUntil(now() + millis);
+    }
+
+    /** Runs until the first millisecond after which the condition holds. */
+    void await(BooleanSupplier condition) {
+        long patience = now + PATIENCE;
+        while (!condition.getAsBoolean()) {
+            referee.check(now < patience, () -> "the awaited situation never came");
+            runFor(1);
+        }
     }
 
     long elapsed() {

@@ -18,11 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Shows that clusters with random faults keep the promises of the library. docs/simulation.md lists the options. */
@@ -91,19 +89,6 @@ class SimulationTest {
         first.run();
         second.run();
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
-    }
-
-    /** An outdated node copies a stored record into its grid, which is then merged with a later checkpoint. */
-    @Test
-    void copyOfAStoredRecordDoesNotLookNewer() {
-        assertThat(failureOf(Mode.DATABASE, 3648, Set.of())).isNull();
-    }
-
-    /** Nodes that retry the switch out of step; a proposal to leave that is overtaken; two merges with one change id. */
-    @ParameterizedTest
-    @ValueSource(longs = {-215, 100, 6407})
-    void rareSituationsWithRowsComeToRest(long seed) {
-        assertThat(failureOf(Mode.ROWS, seed, Set.of())).isNull();
     }
 
     static Stream<Mitigation> rulesWithSeeds() {
