@@ -339,6 +339,12 @@ final class Referee {
             return "a call has no answer";
         }
         ChildRecord record = recordOf(Account.NAME, cluster);
+        ChildRecord row = simulation.database == null ? null : simulation.database.recordOf(Account.NAME);
+        if (record == null
+                && row != null
+                && row.hasReceipts(cluster.owner(0).time().epochMillis())) {
+            return "its record was removed from the map, and is not restored";
+        }
         if (record == null || record.phase() == Phase.QUARANTINED) {
             return null;
         }
