@@ -286,6 +286,37 @@ class DatabaseModeTest {
         assertThat(statesAtStart).containsExactly(expected);
     }
 
+    /** A documented limit. A leap of the clock looks like a long suspension, and the node then has the only copy. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void checkpointThatIsSetAsideIsLostOnlyWithItsNode(boolean isLost) {
+        add();
+        add();
+        add();
+        startChild();
+        SimulatedProcess first = last();
+        List<SimulatedNode> others = new ArrayList<>(simulation.nodes());
+        others.remove(first.node());
+        SimulatedNode leaping = others.get(0);
+        simulation.store.failing = true;
+        checkpoint(first.node(), 1_000_000);
+        simulation.referee.confirmed(first, 1_000_000, Checkpoint.IN_CLUSTER);
+        simulation.end(first.node(), 0);
+        simulation.runFor(2 * TOLERANCE);
+
+        leaping.setClock(Duration.ofHours(1).toMillis());
+        simulation.runFor(LEASE);
+        assertThat(simulation.grid.record(NAME)).isNull();
+        if (isLost) {
+            simulation.end(leaping, 0);
+        }
+        simulation.store.failing = false;
+        simulation.await(() -> begun.size() == 2);
+
+        assertThat(last().handled() < 1_000_000).as("lost").isEqualTo(isLost);
+        assertThat(simulation.referee.hasLostAllCopies(NAME)).as("excused").isEqualTo(isLost);
+    }
+
     /** Ends as soon as the backups have the checkpoint, so that the child writes no other one. */
     private void checkpoint(SimulatedNode host, long state) {
         simulation.runFor(LEASE);

@@ -182,6 +182,9 @@ final class SimulatedDatabase {
                 if (!old.equals(Group.NONE) && !old.lists(node.groupId())) {
                     simulation.referee.standbyTakesOver();
                 }
+                simulation.nodes().stream()
+                        .filter(each -> old.lists(each.groupId()) && !next.lists(each.groupId()))
+                        .forEach(SimulatedNode::dropped);
                 simulation.databaseFaults.written(node, old, next);
             }
             return matches;

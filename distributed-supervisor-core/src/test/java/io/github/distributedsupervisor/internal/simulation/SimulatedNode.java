@@ -45,11 +45,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
@@ -119,6 +121,9 @@ final class SimulatedNode {
     final BackLinks links = new WeakLinks();
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
+    /** The names whose records it has taken out of the map. */
+    private final Set<String> aside = new HashSet<>();
+
     private String id;
     private int timesMerged;
     private RegistryModel store;
@@ -262,8 +267,20 @@ final class SimulatedNode {
     private StoreSync newSync(Registry map) {
         return new StoreSync(map, storeSetup()) {
             @Override
-            public int compare(List<Object> partitionKeys, Rule rule) throws Exception {
-                return super.compare(partitionKeys, simulation.uses(Mitigation.COMPARISON) ? rule : Rule.MAP_WINS);
+            public int compare(List<Object> partitionKeys, Rule rule, Hosts hosts) throws Exception {
+                return super.compare(
+                        partitionKeys, simulation.uses(Mitigation.COMPARISON) ? rule : Rule.MAP_WINS, hosts);
+            }
+
+            @Override
+            public void takeOut(List<Object> partitionKeys, Consumer<ChildRecord> receiver) throws Exception {
+                super.takeOut(partitionKeys, receiver.andThen(record -> aside.add(record.name())));
+            }
+
+            @Override
+            public void putBack(ChildRecord record) throws Exception {
+                super.putBack(record);
+                aside.remove(record.name());
             }
 
             @Override
@@ -311,6 +328,12 @@ final class SimulatedNode {
 
     /** The results of its takes wait for this. */
     CompletableFuture<Boolean> takesAnswered = CompletableFuture.completedFuture(true);
+
+    /** Called when the list loses this node. No other node has a copy of the records that it has set aside. */
+    void dropped() {
+        aside.forEach(name -> simulation.referee.hasLost(Simulation.partitionOf(name)));
+        aside.clear();
+    }
 
     /** The id in the list of the database. */
     String groupId() {
