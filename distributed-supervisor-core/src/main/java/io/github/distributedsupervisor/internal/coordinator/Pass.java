@@ -107,8 +107,8 @@ final class Pass {
             }
         }
         names.addAll(byName.keySet());
+        checks.queue.checked(names, slice); // before the next names, which are not read if another node has them now
         slice.partitions().forEach(partition -> names.addAll(parts.taken().in(partition)));
-        checks.queue.checked(names, slice);
         seeMissing(byName);
         parts.restored().see(names, coordinated, checks::look);
         listener.see(names, coordinated, hosted);

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,28 @@ class StoreFaultsTest {
         assertThat(names)
                 .allSatisfy(
                         name -> assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.RUNNING));
+    }
+
+    /** An audit asks for such a check, and only once for a child that is stopping. */
+    @Test
+    void plannedCheckOfANameOutlastsTheMoveOfItsPartition() {
+        String name = RowScript.NAME;
+        SimulatedNode former = simulation.grid.only().owner(Simulation.partitionOf(name));
+        former.transport()
+                .asked(new ChildRequest.Start(RowScript.spec(name, former, 100), new UUID(0, 1)), reply -> {});
+        simulation.runFor(30_000);
+        ChildRecord asleep = simulation.grid.record(name);
+        assertThat(asleep.phase()).isEqualTo(Phase.PASSIVE);
+        former.parts().checks().names(List.of(name), 1_200);
+
+        simulation.grid.demote(former, () -> {});
+        simulation.runFor(1_000);
+        ChildRecord stopping = asleep.claimedBy(former.id(), asleep.changedAt()).stopping(asleep.changedAt());
+        var unused = former.records().compareAndSet(asleep, stopping);
+        simulation.runFor(400);
+
+        assertThat(former.directory().coordinatorOf(name)).isNotEqualTo(former.id());
+        assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.REMOVED);
     }
 
     private void slowDownStore(int millis) {
