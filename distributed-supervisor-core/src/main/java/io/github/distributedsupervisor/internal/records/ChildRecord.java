@@ -296,7 +296,11 @@ public record ChildRecord(
 
     private RestartHistory historyOfLeaving(long now) {
         RestartHistory left = historyOfRun(now);
-        return ranWell(now) ? left.suspected(PoisonSuspicion.TRUSTED) : left;
+        if (ranWell(now)) {
+            return left.suspected(PoisonSuspicion.TRUSTED);
+        }
+        // a host that has abandoned the child and now lets it go was not killed by it
+        return underSuspicion() ? left.suspected(PoisonSuspicion.NONE) : left;
     }
 
     private RestartHistory historyOfRun(long now) {

@@ -3,12 +3,28 @@ package io.github.distributedsupervisor.internal.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.ChildFailure;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ChildRecordTest {
+
+    @Test
+    void abandonmentCountsAsNoDeathOnceTheHostHasLetTheChildGo() {
+        ChildFailure why = new ChildFailure(Instant.EPOCH, 1, "type", "message", "");
+        ChildRecord abandoned = ChildRecord.create(TestRecords.SPEC, null, "a", new UUID(1, 1), 1_000)
+                .running(1_000)
+                .abandoned(100, why);
+
+        ChildRecord afterItsHost = abandoned.claimedBy("b", 1_500).suspected(0, why, 1_600);
+        ChildRecord released =
+                abandoned.released("b", null, 1_400).claimedBy("b", 1_500).suspected(0, why, 1_600);
+
+        assertThat(afterItsHost.history().suspicion().deaths()).isEqualTo(2);
+        assertThat(released.history().suspicion().deaths()).isOne();
+    }
 
     @Test
     void firstIncarnationIsTheCurrentTime() {
