@@ -42,6 +42,11 @@ public final class RecordMerge {
         // tombstone
         boolean smallerIsNewer =
                 merging.incarnation() > existing.incarnation() && (quorum || (!existing.live() && merging.live()));
+        // a dropped node may have compared its record with the store, which gave it the number of the next child
+        smallerIsNewer |= quorum
+                && merging.incarnation() == existing.incarnation()
+                && hasRenumbered(existing)
+                && !hasRenumbered(merging);
         return smallerIsNewer ? keep(merging, existing) : keep(existing, merging);
     }
 

@@ -50,6 +50,19 @@ class RecordMergeTest {
     }
 
     @Test
+    void nextChildWinsAgainstARecordThatAMergeHasGivenItsIncarnation() {
+        ChildRecord takenOver = before.claimedBy("d", 7_000).running(7_001);
+        ChildRecord ofDroppedNode = RecordMerge.merge(before.stopping(2_000), takenOver, true);
+        UUID nextStart = new UUID(2, 2);
+        ChildRecord next = ChildRecord.create(SPEC, takenOver.removed(null, 8_000), "d", nextStart, 0, 9_000)
+                .running(9_001);
+        assertThat(next.incarnation()).isEqualTo(ofDroppedNode.incarnation());
+
+        assertThat(List.of(RecordMerge.merge(ofDroppedNode, next, true), RecordMerge.merge(next, ofDroppedNode, true)))
+                .allMatch(merged -> merged.startId().equals(nextStart) && merged.phase() == Phase.RUNNING);
+    }
+
+    @Test
     void equalRecordsStayUnchanged() {
         assertThat(RecordMerge.merge(before, before, false)).isSameAs(before);
     }
