@@ -196,7 +196,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; state the bound of a new one in WaitsAndQueues, then count it here")
-                .containsExactly(22, 43);
+                .containsExactly(23, 43);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {

@@ -21,6 +21,7 @@ final class WaitsAndQueues {
             "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
             "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
+            "HostsOfCluster", // the answer of each node, on a thread for the store: 5 s
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
             "Messenger", // an answer: the timeout of the call
             // joining: 2 s for the nodes, 2 s for the lease, 10 s for the store; leaving: 1 s for the nodes,

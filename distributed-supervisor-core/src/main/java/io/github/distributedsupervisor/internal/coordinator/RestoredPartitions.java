@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.cluster.HostsOfCluster;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.RecordUpkeep;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -14,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * partitions are checked again, because the copies in the grid may be lost or outdated. Until a partition is checked, it
  * is not known whether a name in it is free. Failed attempts are repeated.
  *
- * <p>The database mode compares all records at these times by itself, so only missing records lead to a restore there.
+ * <p>There is nothing to check where the map evicts entries, because the store then answers for the missing ones.
  */
 public final class RestoredPartitions {
 
@@ -34,19 +35,26 @@ public final class RestoredPartitions {
 
     private static final long MEND_MILLIS = 500;
 
+    /** Most splits are over by then. */
+    private static final long FIRST_REPEAT_MILLIS = 20_000;
+
     private final RecordUpkeep records;
+    private final Hosts hosts;
     private final PartitionTable partitions;
     private final Time time;
     /** Runs the tasks that wait for the store. */
     private final Executor executor;
     /** False without a store, which leaves nothing to restore. */
     private final boolean stored;
-    /** True in the database mode. */
-    private final boolean comparedElsewhere;
-
+    private final boolean bothSidesRun;
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();
+    /** The children that were not loaded because a node runs them. Their names are taken. */
+    private final Set<String> leftToHosts = new HashSet<>();
+
     private Set<String> members = Set.of();
+    private long lossMillis;
+    private long repeatMillis = Long.MAX_VALUE;
 
     private final Set<String> unreadable = new HashSet<>();
     private long mendedMillis = Long.MIN_VALUE / 2;
@@ -58,14 +66,13 @@ public final class RestoredPartitions {
 
     public RestoredPartitions(NodeContext context) {
         this.records = context.upkeep();
+        this.hosts = new HostsOfCluster(context);
         this.partitions = context.directory().partitions();
         this.time = context.time();
         this.executor = context.threads().store();
         this.stored = context.saves().isStored();
-        this.comparedElsewhere = context.guard().standing() != null;
-        if (comparedElsewhere) {
-            IntStream.range(0, partitions.count()).forEach(checked::add);
-        }
+        this.bothSidesRun = context.guard().standing() == null
+                && !context.settings().quorum().isOn();
         if (!stored) {
             first.complete(true);
         }
@@ -79,7 +86,8 @@ public final class RestoredPartitions {
     /** The answer to a request while it is not known whether the name is free; null when it is known. */
     synchronized @Nullable NodeReply whyNotYet(String name) {
         if (!stored
-                || (checked.contains(partitions.partitionOf(name))
+                || ((records.evictsEntries() || checked.contains(partitions.partitionOf(name)))
+                        && !leftToHosts.contains(name)
                         && partitions.members().containsAll(members))) {
             return null;
         }
@@ -103,10 +111,11 @@ public final class RestoredPartitions {
             checkAgain();
         }
         members = currentMembers;
-        if (!comparedElsewhere) {
-            checked.retainAll(coordinated);
+        checked.retainAll(coordinated);
+        if (sweep && !underWay) {
+            repeatWhatIsDue();
         }
-        if (checked.containsAll(coordinated)) {
+        if (records.evictsEntries() || checked.containsAll(coordinated)) {
             first.complete(true);
             if (sweep && !underWay && records.needsWriteBack()) {
                 inBackground(
@@ -121,11 +130,27 @@ public final class RestoredPartitions {
         }
     }
 
+    /**
+     * Without a quorum, a lost node may go on starting children, and die before it merges. So the check is repeated
+     * whenever the time since the loss has doubled. A host may stop its child without writing the record again.
+     */
+    private void repeatWhatIsDue() {
+        long now = time.millis();
+        if (now >= repeatMillis) {
+            checked.clear();
+            repeatMillis = now - lossMillis < RecordUpkeep.TOMBSTONE_MILLIS ? 2 * now - lossMillis : Long.MAX_VALUE;
+        }
+        compareAgain(leftToHosts);
+        leftToHosts.clear();
+    }
+
     /** Marks all partitions as unchecked, because nodes that this one does not reach may have saved records. */
     public synchronized void checkAgain() {
-        if (!comparedElsewhere) {
-            checked.clear();
-            outdated = true;
+        checked.clear();
+        outdated = true;
+        if (bothSidesRun) {
+            lossMillis = time.millis();
+            repeatMillis = lossMillis + FIRST_REPEAT_MILLIS;
         }
     }
 
@@ -200,7 +225,7 @@ public final class RestoredPartitions {
 
     private void restore(Set<Integer> numbers, Checks checks) {
         try {
-            int restored = records.restore(partitions.keysOf(numbers));
+            int restored = records.restore(partitions.keysOf(numbers), this::leaveToHosts);
             finished(numbers, null);
             if (restored > 0) {
                 LOG.info("{} records of children restored from the store", restored);
@@ -217,6 +242,14 @@ public final class RestoredPartitions {
         } finally {
             first.complete(true);
         }
+    }
+
+    private Set<String> leaveToHosts(List<String> names) throws Exception {
+        Set<String> running = hosts.running(names);
+        synchronized (this) {
+            leftToHosts.addAll(running);
+        }
+        return running;
     }
 
     /** Notes the result of an attempt. Returns whether the store has just begun to fail or to work again. */

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.database;
 
+import io.github.distributedsupervisor.internal.cluster.HostsOfCluster;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
@@ -119,7 +120,9 @@ final class RecordCheck {
 
     private boolean compare(Consumer<Set<String>> compared) throws InterruptedException {
         try {
-            int copied = guard.setup.records().compare(guard.standing().row(), ownPartitionsFirst());
+            int copied = guard.setup
+                    .records()
+                    .compare(guard.standing().row(), ownPartitionsFirst(), new HostsOfCluster(context));
             if (copied > 0) {
                 LOG.info("{} records of children restored from the store", copied);
             }

@@ -24,6 +24,11 @@ public interface RecordUpkeep {
     /** Whether the records of a partition are lost when it loses its owner and so many backups at once. */
     boolean losesRecordsWith(int lostBackups);
 
+    /** Whether entries leave the map on purpose, so that a missing one means nothing. */
+    default boolean evictsEntries() {
+        return false;
+    }
+
     /** Checks that the store answers, and still has what it has confirmed. Called at each sweep. */
     void checkStore();
 
@@ -34,7 +39,7 @@ public interface RecordUpkeep {
     NodeReport.Store storeReport();
 
     /** Brings back the records of these partitions that only the store has, and returns their number. */
-    int restore(Set<Object> partitionKeys) throws Exception;
+    int restore(Set<Object> partitionKeys, Hosts hosts) throws Exception;
 
     /** Loads the records behind these placeholders again, because someone may have repaired or deleted their rows. */
     void reloadUnreadable(List<ChildRecord> placeholders) throws Exception;

@@ -30,9 +30,4 @@ public interface Records extends RecordSaves, RecordClaims, RecordLookup, Record
     default SleepingChildren sleeping() {
         return SleepingChildren.NONE;
     }
-
-    /** Whether entries leave the map on purpose, so that a missing one means nothing. */
-    default boolean evictsEntries() {
-        return false;
-    }
 }

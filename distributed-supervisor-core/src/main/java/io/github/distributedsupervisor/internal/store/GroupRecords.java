@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ public interface GroupRecords {
     default void follow(Group list, String self) {}
 
     /** Brings the map up to date with the database, and returns the number of records that were copied into it. */
-    int compare(Group list, List<Object> partitionKeys) throws Exception;
+    int compare(Group list, List<Object> partitionKeys, Hosts hosts) throws Exception;
 
     /** Whether the map has no record in these partitions. Blocks. */
     boolean isMapEmpty(Set<Object> partitionKeys);

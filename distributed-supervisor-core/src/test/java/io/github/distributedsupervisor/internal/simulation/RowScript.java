@@ -88,7 +88,7 @@ final class RowScript {
     }
 
     void startAsleep(SimulatedNode node) {
-        start(node, spec(NAME, node, 3 * LEASE));
+        start(simulation.nodeOf(node.directory().coordinatorOf(NAME)), spec(NAME, node, 3 * LEASE));
         run(2 * LEASE);
         assertThat(row().phase()).isEqualTo(Phase.PASSIVE);
     }

@@ -27,6 +27,7 @@ import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.quorum.NoQuorum;
 import io.github.distributedsupervisor.internal.quorum.WeakGuard;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;

@@ -32,7 +32,7 @@ final class SimulatedStore implements Executor {
         });
     }
 
-    /** Runs a task that waits for the store and the map. Both answer at once meanwhile, because no thread can wait. */
+    /** Runs a task that waits for the store, the map and other nodes. They answer at once meanwhile, because no thread can wait. */
     void block(Runnable task) {
         node.after(simulation.between(simulation.leastStoreMillis, simulation.storeMillis), () -> {
             blocking = true;

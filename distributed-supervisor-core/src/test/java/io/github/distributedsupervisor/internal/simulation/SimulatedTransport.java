@@ -58,7 +58,13 @@ final class SimulatedTransport implements Transport {
             simulation.faults.asksForLease(node);
         }
         CompletableFuture<NodeReply> answer = new CompletableFuture<>();
-        if (!node.over() && node.hazelcast().sees(to)) {
+        if (node.storeCalls().blocking() && request instanceof NodeRequest.AuditRequest.AskTakeover) {
+            SimulatedNode other = simulation.nodeOf(to);
+            if (other != null && other.awake() && simulation.network.connects(node, other)) {
+                other.transport().asked(request, answer::complete);
+            }
+            answer.completeExceptionally(NO_ANSWER);
+        } else if (!node.over() && node.hazelcast().sees(to)) {
             simulation.network.ask(node, to, request, answer::complete, () -> answer.completeExceptionally(NO_ANSWER));
         } else {
             answer.completeExceptionally(NO_ANSWER);

@@ -131,6 +131,29 @@ class StoreFaultsTest {
                         name -> assertThat(simulation.grid.record(name).phase()).isEqualTo(Phase.RUNNING));
     }
 
+    @Test
+    void survivorWithoutAQuorumRestoresWhatTheOtherSideHasSavedBeforeItDied() {
+        Simulation split = new Simulation(Mode.NO_QUORUM, SEED, Set.of(), false);
+        split.calmDown();
+        SimulatedNode doomed = split.newNode();
+        SimulatedNode survivor = split.newNode();
+        split.grid.join(doomed);
+        split.grid.join(survivor);
+        split.runFor(5_000);
+        split.faults.separate(List.of(doomed), split.nodes(), 2);
+        split.grid.checkAfter(0);
+        split.runFor(30_000);
+        doomed.transport()
+                .asked(new ChildRequest.Start(SimulatedClients.pinned(NAME, doomed), new UUID(0, 1)), reply -> {});
+        split.runFor(3_000);
+        assertThat(doomed.host().hosts(NAME)).isTrue();
+
+        split.end(doomed, 0);
+        split.runFor(15_000);
+
+        assertThat(survivor.host().hosts(NAME)).isTrue();
+    }
+
     /** An audit asks for such a check, and only once for a child that is stopping. */
     @Test
     void plannedCheckOfANameOutlastsTheMoveOfItsPartition() {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records.memory;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -211,8 +212,8 @@ public class MapRecords extends RecordsInMap {
     }
 
     @Override
-    public int restore(Set<Object> partitionKeys) throws Exception {
-        return Objects.requireNonNull(sync).compare(List.copyOf(partitionKeys), StoreSync.Rule.MAP_WINS);
+    public int restore(Set<Object> partitionKeys, Hosts hosts) throws Exception {
+        return Objects.requireNonNull(sync).compare(List.copyOf(partitionKeys), StoreSync.Rule.MAP_WINS, hosts);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records.memory;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
@@ -79,7 +80,7 @@ public class StoreSync implements GroupRecords {
      *
      * @param partitionKeys one key from each partition, in the order in which they are compared
      */
-    public int compare(List<Object> partitionKeys, Rule rule) throws Exception {
+    public int compare(List<Object> partitionKeys, Rule rule, Hosts hosts) throws Exception {
         StoreReader reader = writes.reader();
         Map<String, Version> rows = reader.versions(); // first, so that the map is not behind only by chance
         Map<Integer, List<String>> names = rows.keySet().stream().collect(Collectors.groupingBy(map::partitionOf));
@@ -98,7 +99,12 @@ public class StoreSync implements GroupRecords {
                     .flatMap(key -> names.getOrDefault(map.partitionOf(key), List.of()).stream())
                     .filter(name -> isLoaded(rule, records.get(name), Objects.requireNonNull(rows.get(name))))
                     .sorted()
-                    .toList();
+                    .collect(Collectors.toCollection(ArrayList::new));
+            List<String> absent =
+                    wanted.stream().filter(name -> !records.containsKey(name)).toList();
+            if (!absent.isEmpty()) {
+                wanted.removeAll(hosts.running(absent));
+            }
             copied += load(
                     reader, wanted, stored -> copy(rule, records.get(stored.name()), rows.get(stored.name()), stored));
         }
@@ -237,15 +243,15 @@ public class StoreSync implements GroupRecords {
 
     void writeBack(List<Object> partitionKeys) throws Exception {
         long losses = writes.losses().count();
-        compare(partitionKeys, Rule.WRITE_BACK);
+        compare(partitionKeys, Rule.WRITE_BACK, Hosts.NONE);
         writes.losses().writtenBack(losses);
     }
 
     // ---- for the database mode
 
     @Override
-    public int compare(Group list, List<Object> partitionKeys) throws Exception {
-        return compare(partitionKeys, Rule.LATER_WINS);
+    public int compare(Group list, List<Object> partitionKeys, Hosts hosts) throws Exception {
+        return compare(partitionKeys, Rule.LATER_WINS, hosts);
     }
 
     @Override

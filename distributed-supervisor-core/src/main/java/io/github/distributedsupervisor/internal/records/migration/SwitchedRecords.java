@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.database.ListMark;
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
@@ -145,8 +146,8 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     }
 
     @Override
-    public int restore(Set<Object> partitionKeys) throws Exception {
-        return forReads().restore(partitionKeys);
+    public int restore(Set<Object> partitionKeys, Hosts hosts) throws Exception {
+        return forReads().restore(partitionKeys, hosts);
     }
 
     @Override
@@ -328,8 +329,10 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     // ---- for the database mode
 
     @Override
-    public int compare(Group list, List<Object> partitionKeys) throws Exception {
-        return list.marked() ? rows.restore(new LinkedHashSet<>(partitionKeys)) : sync.compare(list, partitionKeys);
+    public int compare(Group list, List<Object> partitionKeys, Hosts hosts) throws Exception {
+        return list.marked()
+                ? rows.restore(new LinkedHashSet<>(partitionKeys), hosts)
+                : sync.compare(list, partitionKeys, hosts);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
+import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
@@ -93,7 +94,7 @@ public class RowRecords extends RecordsInMap {
         Chore.Setup chores =
                 new Chore.Setup(setup.chores(), timer, store.time(), () -> parts.isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
-            restore(parts.ownPartitions());
+            restore(parts.ownPartitions(), Hosts.NONE);
             return false;
         });
         this.frequent = List.of(
@@ -382,7 +383,7 @@ public class RowRecords extends RecordsInMap {
     }
 
     @Override
-    public int restore(Set<Object> partitionKeys) {
+    public int restore(Set<Object> partitionKeys, Hosts hosts) {
         return repair.repairPartitions(List.copyOf(partitionKeys));
     }
 
@@ -399,7 +400,7 @@ public class RowRecords extends RecordsInMap {
     @Override
     public void writeBack(Set<Object> partitionKeys) {
         long losses = writes.losses().count();
-        restore(partitionKeys);
+        restore(partitionKeys, Hosts.NONE);
         writes.losses().writtenBack(losses);
     }
 

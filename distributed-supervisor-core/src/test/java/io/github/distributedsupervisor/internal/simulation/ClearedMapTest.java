@@ -1,0 +1,111 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Phase;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Somebody clears the map in the database mode, at a bad moment. */
+class ClearedMapTest {
+
+    private static final String NAME = "child-6";
+    private static final long LEASE = Simulation.LEASE.toMillis();
+    private static final long ASLEEP_AFTER = 10 * LEASE;
+
+    private final Simulation simulation = new Simulation(Mode.DATABASE, 1, Set.of(), false);
+    private final List<SimulatedProcess> begun = new ArrayList<>();
+    /** Coordinates the name too, until it loses the database. */
+    private SimulatedNode host;
+
+    private SimulatedNode other;
+
+    @BeforeEach
+    void startChild() {
+        simulation.calmDown();
+        simulation.leases = List.of(Simulation.LEASE);
+        simulation.referee.onBegin(begun::add);
+        for (int i = 0; i < 2; i++) {
+            simulation.grid.join(simulation.newNode(0));
+            simulation.runFor(2 * LEASE);
+        }
+        host = simulation.grid.only().owner(Simulation.partitionOf(NAME));
+        other = simulation.nodes().get(1 - host.number());
+        startOn(host);
+        simulation.runFor(LEASE);
+        assertThat(begun).extracting(SimulatedProcess::node).containsExactly(host);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void outdatedRowStartsNoSecondInstance(boolean nodeJoins) {
+        fallAsleep();
+        simulation.database.cutOff(host);
+        wakeOn(host);
+        simulation.runFor(3 * LEASE);
+        assertThat(begun).extracting(SimulatedProcess::node).containsExactly(host, host);
+        assertThat(simulation.database.recordOf(NAME).phase()).isEqualTo(Phase.PASSIVE);
+
+        simulation.grid.only().clearMap();
+        if (nodeJoins) {
+            SimulatedNode added = simulation.newNode(0);
+            host.threads().slowDownReads(LEASE / 2); // so the comparison of the new node comes first
+            simulation.grid.join(added);
+            simulation.await(added::isActive);
+        }
+        for (int call = 0; call < 40; call++) {
+            wakeOn(simulation.nodeOf(other.directory().coordinatorOf(NAME)));
+            simulation.runFor(100);
+        }
+
+        assertThat(begun).hasSize(2);
+        assertThat(simulation.grid.record(NAME).incarnation())
+                .isEqualTo(begun.get(1).incarnation());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void newCoordinatorDoesNotTakeTheNameAsFree(boolean sleeps) {
+        if (sleeps) {
+            fallAsleep();
+        }
+        ChildRecord before = simulation.grid.record(NAME);
+        simulation.database.cutOff(host);
+        simulation.await(() -> other.id().equals(other.directory().coordinatorOf(NAME)));
+
+        simulation.grid.only().clearMap();
+        for (int call = 0; call < 600; call++) {
+            simulation.runFor(10);
+            startOn(other);
+        }
+
+        assertThat(begun).hasSize(1);
+        assertThat(simulation.grid.record(NAME).startId()).isEqualTo(before.startId());
+    }
+
+    private void fallAsleep() {
+        simulation.runFor(ASLEEP_AFTER + 2 * Simulation.SWEEP);
+        assertThat(simulation.database.recordOf(NAME).phase()).isEqualTo(Phase.PASSIVE);
+    }
+
+    private void startOn(SimulatedNode node) {
+        node.transport()
+                .asked(
+                        new ChildRequest.Start(RowScript.spec(NAME, node, ASLEEP_AFTER), UUID.randomUUID()),
+                        reply -> {});
+    }
+
+    private void wakeOn(SimulatedNode node) {
+        node.transport().asked(new ChildRequest.Wake(NAME, null), reply -> {});
+    }
+}
