@@ -46,6 +46,7 @@ public final class RestoredPartitions {
     private final Executor executor;
     /** False without a store, which leaves nothing to restore. */
     private final boolean stored;
+
     private final boolean bothSidesRun;
     private final CompletableFuture<Boolean> first = new CompletableFuture<>();
     private final Set<Integer> checked = new HashSet<>();

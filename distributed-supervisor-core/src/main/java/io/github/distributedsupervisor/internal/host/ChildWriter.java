@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -462,22 +463,27 @@ final class ChildWriter {
                             } else if (outcome.applied()) {
                                 thread.execute(() -> end.accept(outcome));
                             } else {
-                                onControl(() -> refused(outcome, expected != null, update, end));
+                                onControl(() -> refused(outcome, expected, update, end));
                             }
                         },
                         Runnable::run);
     }
 
     private void refused(
-            Outcome outcome, boolean expectedOne, UnaryOperator<ChildRecord> update, Consumer<@Nullable Outcome> end) {
+            Outcome outcome,
+            @Nullable ChildRecord expected,
+            UnaryOperator<ChildRecord> update,
+            Consumer<@Nullable Outcome> end) {
         ChildRecord current = outcome.current();
         // after the child has left, a later record is that of its successor
         if (current != null && instance != null && wasMerged(current)) {
             continueAs(current);
             attempt(record, update, services.control(), end);
-        } else if (current == null && expectedOne) {
+        } else if (current == null && expected != null) {
             LOG.warn("the record of child '{}' was missing and is written again", record.name());
             attempt(null, update, services.control(), end);
+        } else if (current != null && isOwnEarlier(current) && !ChildRecord.same(current, expected)) {
+            attempt(current, update, services.control(), end);
         } else {
             RunningChild running = instance;
             if (giveUp() && running != null) {
@@ -489,6 +495,17 @@ final class ChildWriter {
             }
             end.accept(outcome);
         }
+    }
+
+    /** An outdated backup can bring such a record back, and so can a late copy of a write after the map was cleared. */
+    private boolean isOwnEarlier(ChildRecord current) {
+        return current.host() != null
+                && current.host().equals(record.host())
+                && current.phase() != Phase.STOPPING
+                && !current.underSuspicion()
+                && current.startId().equals(record.startId())
+                && current.incarnation() <= record.incarnation()
+                && current.revision() < record.revision();
     }
 
     /** Gives a running instance the higher incarnation that its record got in the merge of a split cluster. */

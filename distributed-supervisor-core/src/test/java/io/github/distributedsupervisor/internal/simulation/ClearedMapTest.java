@@ -93,6 +93,28 @@ class ClearedMapTest {
         assertThat(simulation.grid.record(NAME).startId()).isEqualTo(before.startId());
     }
 
+    /** The child would begin again with the state in that record. */
+    @Test
+    void lateCopyOfItsOwnWriteDoesNotStopTheChild() {
+        ChildRecord earlier = simulation.grid.record(NAME);
+        checkpoint(1_000);
+        simulation.grid.only().clearMap();
+        var unused = host.records().compareAndSet(null, earlier.withRevision(earlier.revision() - 1));
+        simulation.await(() -> simulation.grid.record(NAME) != null);
+
+        checkpoint(2_000);
+        simulation.runFor(LEASE);
+
+        assertThat(begun).singleElement().matches(SimulatedProcess::mayAct);
+    }
+
+    private void checkpoint(long state) {
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(state).array();
+        CompletableFuture<Boolean> written = host.host().changeIfRunning(NAME, own -> own.checkpointed(bytes));
+        simulation.await(written::isDone);
+        assertThat(written).isCompletedWithValue(true);
+    }
+
     private void fallAsleep() {
         simulation.runFor(ASLEEP_AFTER + 2 * Simulation.SWEEP);
         assertThat(simulation.database.recordOf(NAME).phase()).isEqualTo(Phase.PASSIVE);
