@@ -78,7 +78,7 @@ final class ChildWriter {
     /** Whether the store has the record that the host has written last. Control thread only. */
     private boolean stored;
 
-    /** Whether the record is no longer this node's. */
+    /** Whether the record is no longer this node's, or it is not known what a write has left in it. */
     private volatile boolean replaced;
 
     private sealed interface Write {}
@@ -459,6 +459,7 @@ final class ChildWriter {
                                         "the supervisor was closed before the record of '{}' was written",
                                         record.name(),
                                         failure);
+                                giveUp();
                                 thread.execute(() -> end.accept(null));
                             } else if (outcome.applied()) {
                                 thread.execute(() -> end.accept(outcome));

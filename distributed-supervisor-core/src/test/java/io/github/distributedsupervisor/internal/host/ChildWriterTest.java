@@ -207,6 +207,17 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
         assertThat(heard).containsExactly("replaced", "not released");
     }
 
+    /** The store may still take a save when the Hazelcast member has ended. */
+    @Test
+    void stateIsNotSavedWithoutTheRemindersOfAWriteWithoutAnOutcome() {
+        List<CompletableFuture<Checkpoint>> all = List.of(commit(1, remind("ship", 5L)), commit(2, ChildChange.NONE));
+
+        saves.remove().outcome().completeExceptionally(new IllegalStateException("the supervisor is closed"));
+
+        assertThat(saves).isEmpty();
+        assertThat(all).allMatch(CompletableFuture::isCompletedExceptionally);
+    }
+
     @Test
     void changeOfAnEarlierInstanceIsRefused() {
         writer.serve(process());
