@@ -102,11 +102,21 @@ public final class RecordMerge {
 
     /** No node claims a child after its confirmed end. So this termination or expiry has stayed on a node that was cut off. */
     private static boolean hasOutlived(ChildRecord successor, ChildRecord ended) {
-        return hasEnded(ended)
-                && !hasEnded(successor)
-                && successor.incarnation() > ended.incarnation()
-                && successor.history().movedAt() > ended.changedAt()
-                && successor.hasReceipts(Math.max(ended.changedAt(), ReceiptFrame.until(ended.state())));
+        if (!hasEnded(ended) || hasEnded(successor) || successor.incarnation() <= ended.incarnation()) {
+            return false;
+        }
+        return termOf(successor) > termOf(ended) // then the clocks of the two sides do not matter
+                ? successor.hasReceipts(successor.changedAt())
+                : successor.history().movedAt() > ended.changedAt()
+                        && successor.hasReceipts(Math.max(ended.changedAt(), ReceiptFrame.until(ended.state())));
+    }
+
+    /**
+     * In the database mode, an incarnation is a million times a term in epoch seconds. In the other modes it is about
+     * the time in epoch millis, and the result is 0.
+     */
+    private static long termOf(ChildRecord record) {
+        return record.incarnation() / 100 > record.changedAt() ? record.incarnation() / 1_000_000 : 0;
     }
 
     /**

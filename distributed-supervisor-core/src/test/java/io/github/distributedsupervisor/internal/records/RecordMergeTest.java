@@ -120,6 +120,17 @@ class RecordMergeTest {
     }
 
     @Test
+    void childThatWasClaimedInALaterTermOutlivesAnEndWhateverTheClocksSay() {
+        ChildRecord running = before.claimedBy("b", 9_000_000, 9_000).running(9_000);
+        ChildRecord ended = withReceipts(running, 1, 3).stopping(9_500);
+        ChildRecord successor =
+                withReceipts(running.claimedBy("c", 10_000_000, 2_000).running(2_000), 1, 2);
+
+        assertThat(RecordMerge.merge(ended, successor, true)).isSameAs(successor);
+        assertThat(RecordMerge.merge(successor, ended, true)).isSameAs(successor);
+    }
+
+    @Test
     void restartOnAHostThatIsCutOffDoesNotUndoATermination() {
         ChildRecord ended = withReceipts(before, 1).removed(null, 2_000);
         ChildRecord restarted = withReceipts(before.restarting(before.history(), true, 3_000), 1, 2);
