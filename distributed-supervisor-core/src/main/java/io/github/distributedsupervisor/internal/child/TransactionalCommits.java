@@ -37,8 +37,6 @@ final class TransactionalCommits implements CommitPolicy {
     /** How long an open transaction waits for a change that the host has begun during its method. */
     private static final long HOST_MILLIS = 2_000;
 
-    private static final Runnable NOT_WATCHED = () -> {};
-
     final TransactionQueue queue;
 
     private final InstanceParts parts;
@@ -46,7 +44,7 @@ final class TransactionalCommits implements CommitPolicy {
     private final Transactions transactions;
     private final Class<?> type;
     private final CommitPolicy.Durable saves;
-    private Runnable endOfWatch = NOT_WATCHED;
+    private @Nullable Runnable endOfWatch;
 
     // about the current turn
     private @Nullable Boundary boundary;
@@ -184,8 +182,10 @@ final class TransactionalCommits implements CommitPolicy {
 
     /** Leaves a turn, or {@code onStart}. */
     void end() {
-        endOfWatch.run();
-        endOfWatch = NOT_WATCHED;
+        if (endOfWatch != null) {
+            endOfWatch.run();
+            endOfWatch = null;
+        }
         boundary = null;
         transaction = null;
         stateBefore = null;

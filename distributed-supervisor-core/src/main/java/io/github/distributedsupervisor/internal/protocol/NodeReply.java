@@ -94,7 +94,7 @@ public record NodeReply(
         return new NodeReply(Status.FAILED, incarnation, failure.summary(), failure, Map.of(), null);
     }
 
-    /** @param hasReceipts whether a tombstone remains that may answer repeated calls */
+    /** With {@code hasReceipts}, a tombstone remains that may answer repeated calls. */
     public static NodeReply answered(ChildFailure failure, Reply.Failed thrown, boolean hasReceipts) {
         return new NodeReply(
                 Status.ANSWERED, hasReceipts ? 1 : 0, failure.summary(), failure, Map.of(), null, List.of(), thrown);

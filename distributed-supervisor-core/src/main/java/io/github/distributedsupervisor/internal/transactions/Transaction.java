@@ -19,7 +19,7 @@ public interface Transaction {
         default void ended() {}
     }
 
-    /** @param failure what the method has thrown; null when it has returned */
+    /** Decides by the rules of the method. The failure is what it has thrown, or null when it has returned. */
     boolean mustRollBack(@Nullable Throwable failure);
 
     /** Replaces the child's row if that has exactly the revision before. Returns whether it has. */

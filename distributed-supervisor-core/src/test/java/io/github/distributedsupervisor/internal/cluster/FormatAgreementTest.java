@@ -68,4 +68,19 @@ class FormatAgreementTest {
                 .isEmpty();
         assertThat(next.useFormat8(List.of(node(NodeState.ABSENT, 7, "")))).isNull();
     }
+
+    @Test
+    void format9WaitsForAllNodesAndThenKeepsEarlierOnesOut() {
+        assertThat(agreement.useFormat9(List.of(node(NodeState.READY, 8, "")))).contains("earlier version");
+        assertThat(agreement.addTo("", false)).isEmpty();
+
+        assertThat(agreement.useFormat9(List.of(node(NodeState.READY, 9, "")))).isNull();
+
+        FormatAgreement next = new FormatAgreement();
+        next.heard(node(NodeState.READY, 9, agreement.addTo("", false)));
+        assertThat(next.addTo("", false)).startsWith("transactions=");
+        assertThat(new NodeIdentity(null, Map.of()).differencesFrom(next.addTo("", false)))
+                .isEmpty();
+        assertThat(next.useFormat9(List.of(node(NodeState.ABSENT, 8, "")))).isNull();
+    }
 }

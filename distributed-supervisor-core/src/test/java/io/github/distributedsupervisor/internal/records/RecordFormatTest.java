@@ -156,4 +156,19 @@ class RecordFormatTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("upgrade");
     }
+
+    @Test
+    void onlyATransactionalChildHasFormat9AndKeepsItUntilItsNameIsFree() throws IOException {
+        ChildRecord transactional = RECORD.transactional(true);
+        ChildRecord tombstone = transactional.removed(null, 1);
+        ChildRecord next = ChildRecord.create(RECORD.spec(), tombstone, "host", UUID.randomUUID(), 2);
+
+        for (ChildRecord each :
+                List.of(transactional, transactional.passive(null, 0, 1).claimedBy("host", 2), tombstone, next)) {
+            byte[] bytes = RecordFormat.toBytes(each);
+            assertThat(bytes[0]).isEqualTo((byte) 9);
+            assertThat(RecordFormat.fromBytes(bytes).transactional()).isTrue();
+        }
+        assertThat(RecordFormat.toBytes(transactional.transactional(false))).isEqualTo(RecordFormat.toBytes(RECORD));
+    }
 }

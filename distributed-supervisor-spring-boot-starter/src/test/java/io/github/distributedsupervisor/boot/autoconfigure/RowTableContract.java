@@ -111,6 +111,25 @@ abstract class RowTableContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void saveOfATransactionalChildReplacesOnlyTheRevisionBefore(boolean together) {
+        withTable(table -> {
+            create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5));
+            boolean shares = together && table.takesTogether(); // MySQL has no such children
+
+            assertThat(run(
+                            shares,
+                            table::save,
+                            List.of(transactional("a", 5), transactional("b", 6), transactional("c", 7))))
+                    .containsExactly(true, true, false);
+        });
+    }
+
+    private static Row transactional(String name, long revision) {
+        return new Row(new StoredChild(name, "room", "RUNNING", false, 5, revision, new byte[] {9}), 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void takeNeedsTheRowAsItWasReadAndItsTerm(boolean together) {
         withTable(table -> {
             create(

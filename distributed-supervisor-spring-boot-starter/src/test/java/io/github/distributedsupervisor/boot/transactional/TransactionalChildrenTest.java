@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -257,7 +258,7 @@ class TransactionalChildrenTest {
     void anOutageInOnStartQuarantinesNobody() throws Exception {
         cart("rows");
         TransactionalShop.START_IN_OUTAGE.add(name);
-        catchThrowable(() -> cart.add("b", Then.REFUSE));
+        assertThatThrownBy(() -> cart.add("b", Then.REFUSE)).isInstanceOf(Refused.class);
         await().until(() -> starts() > 13);
 
         TransactionalShop.START_IN_OUTAGE.remove(name);
@@ -335,15 +336,21 @@ class TransactionalChildrenTest {
                 name);
 
         switch (next) {
-            case "a transaction" -> catchThrowable(() -> cart.add("b", Then.NOTHING));
-            case "a save" -> catchThrowable(() -> cart.addByReminder("b", Then.REFUSE));
+            case "a transaction" -> inAnyCase(() -> cart.add("b", Then.NOTHING));
+            case "a save" -> inAnyCase(() -> cart.addByReminder("b", Then.REFUSE));
             default -> {}
         }
 
-        await().ignoreExceptions().untilAsserted(() -> assertLines("a"));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(cart.lines()).startsWith("a").doesNotContain("lost"));
         cart.add("c", Then.NOTHING);
         restart();
-        assertLines("a", "c");
+        assertThat(cart.lines()).doesNotContain("lost").endsWith("c").isEqualTo(table.lines(name));
+    }
+
+    /** The call fails, unless a sweep has noticed the restore first. */
+    private static void inAnyCase(ThrowingCallable call) {
+        var unused = catchThrowable(call);
     }
 
     @Test

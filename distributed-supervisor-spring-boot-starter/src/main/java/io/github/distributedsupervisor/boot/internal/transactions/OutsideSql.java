@@ -27,7 +27,9 @@ final class OutsideSql {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(OutsideSql.class);
 
+    @SuppressWarnings("ThreadLocalUsage") // one for each application, and emptied after each turn
     private final ThreadLocal<@Nullable Watch> watches = new ThreadLocal<>();
+
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private record Watch(String child, String method, String advice) {}

@@ -43,7 +43,7 @@ public final class TransactionManagers {
     private final DataSource ofStore;
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
-    private final Map<DataSource, Permits> permits = new IdentityHashMap<>();
+    private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
     /** @param permits shared by all managers of the data source */
     record Manager(
