@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * state. Messages, answers and states are always encoded and decoded, as between two nodes.
  *
  * <p>Each method returns when the child has nothing more to do at the current time. Not for use by several threads.
+ *
+ * <p>A transactional child follows the {@code @Transactional} of Spring or Jakarta on its methods, without a database. When
+ * it needs a new instance after a rollback, the message waits for that, so that up to a second passes.
  *
  * @param <C> the class of the child
  */
@@ -95,7 +99,7 @@ public final class ChildProbe<C extends Child> {
      * @param arguments the arguments of the child
      * @return this
      * @throws io.github.distributedsupervisor.exception.ChildStartException when {@code onStart} or the constructor
-     *     throws an exception
+     *     throws an exception. An answer that {@code onStart} of a transactional child throws is passed on instead
      */
     public ChildProbe<C> start(@Nullable Object... arguments) {
         if (life != null && life.status() != null) {
@@ -186,6 +190,28 @@ public final class ChildProbe<C extends Child> {
      */
     public void advance(Duration duration) {
         life().advance(duration);
+    }
+
+    /**
+     * Refuses the next commit of a transactional child, as a deferred constraint would. The turn rolls back, and its
+     * caller gets an exception. Each call of this method and the next two hits one commit, in their order.
+     */
+    public void failNextCommit() {
+        life().planFault(Fault.REFUSED);
+    }
+
+    /**
+     * Loses the next commit of a transactional child on its way to the database. The turn rolls back, but the node does
+     * not know that, so the child starts again from its row. The caller gets an {@code OutcomeUnknownException}. A call
+     * with {@code @Once} or a {@code @RequestKey} is repeated instead.
+     */
+    public void loseNextCommit() {
+        life().planFault(Fault.LOST);
+    }
+
+    /** Like {@link #loseNextCommit}, but the turn has committed, and only the answer of the database is lost. */
+    public void loseNextCommitAnswer() {
+        life().planFault(Fault.ANSWER_LOST);
     }
 
     /** Moves the child as if to another node: its state is captured, encoded, decoded and restored. */

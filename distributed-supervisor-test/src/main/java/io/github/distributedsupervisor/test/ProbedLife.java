@@ -14,10 +14,13 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildThreads;
+import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.child.OnceCall;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
@@ -35,17 +38,28 @@ import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.streams.Streams;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
+import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
+import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Arrays;
@@ -65,10 +79,11 @@ import org.jspecify.annotations.Nullable;
  * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest
  * of the cluster: it keeps the record, claims the child, and sends messages.
  */
-final class ProbedLife implements RecordSaves, InstanceMaker {
+final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions.RowLocks {
 
     private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final Duration NEVER = Duration.ofDays(36_500);
+    private static final long LONGEST_SETBACK_MILLIS = 1_000;
 
     private final ChildSpec spec;
     private final ChildFactory factory;
@@ -78,7 +93,17 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     private final CallRules calls;
     private final ChildHost host;
     final Streams streams;
+    private final Transactions transactions = new MemoryTransactions(new TransactionsWithoutSql(), this);
+    private final CommitFaults faults = new CommitFaults();
+    /** Null unless the child is transactional. */
+    private final @Nullable ProbedRepeats repeats;
+
     private ChildRecord record;
+    /** What the last start has thrown, if that is an answer. */
+    private Reply.@Nullable Failed answerOfStart;
+    /** What has ended the last instance. */
+    private Crash crash = Crash.PLAIN;
+
     private @Nullable Child child;
     private @Nullable StopReason stopReason;
     private @Nullable Throwable failure;
@@ -89,6 +114,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
         this.spec = spec;
         this.factory = factory;
+        this.repeats = DurableClasses.isTransactional(type) ? new ProbedRepeats(this, type) : null;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec, defaults);
         this.streams = ProbedStreams.of(codec, thread, time);
@@ -148,12 +174,15 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
         @Override
         public void failedToStart(RunningChild process, Throwable thrown) {
             failure = thrown;
+            crash = process.crash();
+            answerOfStart = process.answerOfStart();
             super.failedToStart(process, thrown);
         }
 
         @Override
         public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
             stopReason = reason;
+            crash = process.crash();
             failure = thrown == null ? failure : thrown;
             super.ended(process, reason, thrown);
         }
@@ -176,6 +205,10 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
             Throwable thrown = Objects.requireNonNull(failure);
             if (thrown instanceof ChildDeclinedException declined) {
                 throw declined;
+            }
+            if (answerOfStart != null
+                    && failureOf(answerOfStart, List.of(thrown.getClass())) instanceof RuntimeException answer) {
+                throw answer;
             }
             throw new ChildStartException(
                     "child '" + name() + "' failed to start: " + FailureText.summaryOf(thrown),
@@ -218,6 +251,50 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
             }
         }
         return CompletableFuture.completedFuture(Outcome.of(true, record));
+    }
+
+    @Override
+    public Transactions transactions() {
+        return transactions;
+    }
+
+    @Override
+    public Transaction watch(Transaction begun) {
+        return faults.applyTo(name(), begun);
+    }
+
+    void planFault(CommitFaults.Fault fault) {
+        if (!record.transactional()) {
+            throw new IllegalStateException(
+                    "child '" + name() + "' has no commits, because it is not @Durable(transactional = true)");
+        }
+        faults.add(name(), fault);
+    }
+
+    @Override
+    public boolean lock(StoredChild next) {
+        return true; // no other node takes the child
+    }
+
+    @Override
+    public void unlock(StoredChild next, boolean committed) {
+        try {
+            record = committed ? RecordFormat.fromBytes(next.content()) : record;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The child goes on from its row, which may have a commit that its host has not heard of. */
+    @Override
+    public void letGo(ChildRecord last) {
+        stopReason = StopReason.SUPERSEDED;
+        record = record.letGo(record.revision() + 1);
+        if (record.phase() == Phase.STOPPING) {
+            record = record.removed(null, time.epochMillis());
+        } else {
+            thread.execute(() -> claim(StartReason.RESTART));
+        }
     }
 
     private void wakeIfStill(ChildRecord seen) {
@@ -289,13 +366,66 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     }
 
     private void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
+        CurrentChild.requireNoTransaction(name(), false);
         if (!record.live()) {
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
         }
         if (record.phase() == Phase.QUARANTINED) {
             throw new ChildUnavailableException("child '" + name() + "' is in quarantine");
         }
+        if (repeats == null) {
+            transmit(kind, message, headers, replyTo);
+        } else {
+            repeats.send(kind, message, headers, replyTo);
+            awaitRestart();
+            repeatMessages();
+        }
+    }
+
+    /** A rollback or a conflict is no crash, so a caller would hardly notice the next start. */
+    private void awaitRestart() {
+        for (long waited = 0; waited < LONGEST_SETBACK_MILLIS && restartsSoon() && !thread.isRunning(); waited++) {
+            time.pass(Duration.ofMillis(1), thread::runAll);
+        }
+    }
+
+    private boolean restartsSoon() {
+        return record.phase() == Phase.RESTARTING && !crash.counts();
+    }
+
+    private void repeatMessages() {
+        while (repeats != null && !thread.isRunning() && repeats.repeatNext()) {
+            awaitRestart();
+        }
+    }
+
+    boolean takesMessages() {
+        return record.live() && record.phase() != Phase.QUARANTINED;
+    }
+
+    /** The reply that a call has got before the child ended; null when there is none. */
+    @Nullable
+    Reply receiptOf(ProbedRepeats.Sent sent) {
+        byte[] remains = record.state();
+        OnceCall call = sent.once() == null
+                ? null
+                : OnceCall.of(
+                        sent.once(),
+                        CallNumber.in(sent.headers()),
+                        (Object[]) sent.message(),
+                        sent.headers(),
+                        calls,
+                        codec);
+        return call == null || remains == null || record.live() ? null : call.replyFrom(remains, time.epochMillis());
+    }
+
+    void transmit(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
+        answerOfStart = null;
         wakeIfStill(record);
+        if (answerOfStart != null && kind.isAnswered()) {
+            replyTo.accept(answerOfStart);
+            return;
+        }
         Payload payload = Payload.ofBytes(codec.encode(message));
         streams.transmit(
                 ProbedStreams.NODE,
@@ -320,6 +450,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     private void pass(Duration duration) {
         thread.runAll();
         time.pass(duration, thread::runAll);
+        repeatMessages();
         host.stops().passivateIdle();
         thread.runAll();
         if (record.expiresAt() <= time.epochMillis()) {
@@ -371,8 +502,9 @@ final class ProbedLife implements RecordSaves, InstanceMaker {
     }
 
     Optional<Duration> restartsIn() {
-        long delay = RestartDelay.millis(
+        long usual = RestartDelay.millis(
                 RestartBackOff.DEFAULT, name(), record.history().failures());
+        long delay = crash == Crash.SETBACK ? Math.min(usual, LONGEST_SETBACK_MILLIS) : usual;
         return record.phase() == Phase.RESTARTING
                 ? Optional.of(Duration.ofMillis(record.changedAt() + delay - time.epochMillis()))
                 : Optional.empty();

@@ -8,6 +8,8 @@ import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
 import io.github.distributedsupervisor.test.internal.node.NodeSetup;
 import io.github.distributedsupervisor.test.internal.node.RunningNode;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import io.github.distributedsupervisor.test.internal.witness.Apart;
 import io.github.distributedsupervisor.test.internal.witness.LifeLog;
 import io.github.distributedsupervisor.test.internal.witness.LostAnswers;
@@ -58,6 +60,7 @@ public final class SupervisorCluster implements AutoCloseable {
     private final Set<Set<Integer>> cuts = new HashSet<>();
     private final Map<Integer, Duration> wrongClocks = new HashMap<>();
     private final LostAnswers lostAnswers = new LostAnswers();
+    private final CommitFaults commitFaults = new CommitFaults();
     private int next;
 
     SupervisorCluster(
@@ -163,7 +166,7 @@ public final class SupervisorCluster implements AutoCloseable {
     }
 
     private ClusterNode launch(int index) {
-        NodeWatch watch = new NodeWatch(log, index, lostAnswers);
+        NodeWatch watch = new NodeWatch(log, index, lostAnswers, commitFaults);
         watch.clockIsWrongBy(wrongClocks.getOrDefault(index, Duration.ZERO));
         LoopbackNetwork.Place place = network.plugIn(index);
         // before the launch, during which the new node may already take over children of a paused node
@@ -307,6 +310,36 @@ public final class SupervisorCluster implements AutoCloseable {
      */
     public void loseAnswers(String child, int count) {
         lostAnswers.set(child, count);
+    }
+
+    /**
+     * Lets the database refuse the next commit of a transactional child, as a deferred constraint would. The turn rolls
+     * back, and its caller gets an exception. Each call of this method and the next two hits one commit, in their order.
+     *
+     * @param child the name of the child, which need not exist yet
+     */
+    public void failNextCommit(String child) {
+        commitFaults.add(child, Fault.REFUSED);
+    }
+
+    /**
+     * Loses the next commit of a transactional child on its way to the database. The turn rolls back, but the node does
+     * not know that, so the child starts again from its row. The caller gets an {@code OutcomeUnknownException}. A call
+     * with {@code @Once} or a {@code @RequestKey} is repeated instead.
+     *
+     * @param child the name of the child, which need not exist yet
+     */
+    public void loseNextCommit(String child) {
+        commitFaults.add(child, Fault.LOST);
+    }
+
+    /**
+     * Like {@link #loseNextCommit}, but the turn has committed, and only the answer of the database is lost.
+     *
+     * @param child the name of the child, which need not exist yet
+     */
+    public void loseNextCommitAnswer(String child) {
+        commitFaults.add(child, Fault.ANSWER_LOST);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,5 +36,10 @@ public interface InstanceMaker {
     /** Whether a test wants the answer to the call that begins now to be lost. */
     default boolean losesAnswer() {
         return false;
+    }
+
+    /** Lets a test fail the commit of a turn, or lose its outcome. */
+    default Transaction watch(Transaction begun) {
+        return begun;
     }
 }

@@ -88,7 +88,7 @@ final class TransactionalCommits implements CommitPolicy {
         }
         stateBefore = state.lastOrCurrent();
         try {
-            transaction = boundary.begin(parts.name());
+            transaction = parts.child().maker.watch(boundary.begin(parts.name()));
         } catch (RuntimeException e) {
             return told(new Setback(
                     "has executed nothing, because it cannot begin a transaction: " + LogText.explain(e), false));

@@ -85,7 +85,7 @@ class SupervisorStoreAutoConfiguration {
         return new TransactionalMethods(
                 beanFactory,
                 new TransactionManagers(
-                        beanFactory, dataSource, properties.store().table()));
+                        beanFactory, dataSource, properties.store().table(), /* tableExists= */ true));
     }
 
     @Bean

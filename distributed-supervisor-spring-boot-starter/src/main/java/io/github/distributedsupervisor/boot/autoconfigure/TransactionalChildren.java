@@ -4,10 +4,19 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
+import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Refuses at the start what is declared transactional, but could not be atomic. */
 final class TransactionalChildren {
@@ -15,18 +24,41 @@ final class TransactionalChildren {
     private TransactionalChildren() {}
 
     static void check(ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
+        RowsOfTest ofTest = beanFactory.getBeanProvider(RowsOfTest.class).getIfAvailable();
+        if (ofTest == null || !ofTest.ownChildren()) {
+            check(beanFactory, who -> {
+                requireRows(who, properties);
+                return beanFactory.getBean(TransactionalMethods.class);
+            });
+        } else if (beanFactory.getBeanNamesForType(DataSource.class).length > 0) { // otherwise there is no SQL
+            Supplier<TransactionalMethods> methods = SingletonSupplier.of(() -> withoutTable(beanFactory, properties));
+            check(beanFactory, who -> methods.get());
+            ofTest.commitWith(() -> new SpringTransactions(methods.get(), TurnStatements.WITHOUT_ROW));
+        }
+    }
+
+    /** @param methods gets the name of what is transactional */
+    private static void check(
+            ConfigurableListableBeanFactory beanFactory, Function<String, TransactionalMethods> methods) {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
             if (DurableClasses.isTransactional(entry.childClass())) {
-                requireRows(entry.childClass().getName(), properties);
-                beanFactory.getBean(TransactionalMethods.class).checkChild(entry.childClass());
+                methods.apply(entry.childClass().getName()).checkChild(entry.childClass());
             }
         }
         beanFactory
                 .getBeanProvider(OncePerClusterBeans.class)
-                .ifAvailable(once -> once.forEachTransactional((type, method) -> {
-                    requireRows(type.getName() + "." + method.getName(), properties);
-                    beanFactory.getBean(TransactionalMethods.class).checkJob(type, method);
-                }));
+                .ifAvailable(once -> once.forEachTransactional((type, method) ->
+                        methods.apply(type.getName() + "." + method.getName()).checkJob(type, method)));
+    }
+
+    private static TransactionalMethods withoutTable(
+            ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
+        DataSource ofStore = beanFactory.containsBean(StoreDatabase.DATA_SOURCE_BEAN)
+                ? beanFactory.getBean(StoreDatabase.DATA_SOURCE_BEAN, DataSource.class)
+                : beanFactory.getBean(DataSource.class);
+        return new TransactionalMethods(
+                beanFactory,
+                new TransactionManagers(beanFactory, ofStore, properties.store().table(), /* tableExists= */ false));
     }
 
     private static void requireRows(String who, SupervisorProperties properties) {

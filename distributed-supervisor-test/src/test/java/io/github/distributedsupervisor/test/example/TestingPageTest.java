@@ -20,6 +20,7 @@ class TestingPageTest {
         KIT + "RoomChildTest.java, child",
         KIT + "RoomFailoverTest.java, plain",
         KIT + "RoomFailoverTest.java, partition",
+        KIT + "../transactions/ProbedTransactionsTest.java, commits",
         STARTER + "RoomApplicationTest.java, spring"
     })
     void showsCodeThatIsRun(String file, String mark) throws IOException {

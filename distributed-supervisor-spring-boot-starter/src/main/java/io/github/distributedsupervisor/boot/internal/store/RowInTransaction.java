@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The statements that the library adds to a transaction of the application. On PostgreSQL, all settings end with the
  * transaction, so a pooler may give the session to somebody else next.
  */
-public final class RowInTransaction {
+public final class RowInTransaction implements TurnStatements {
 
     /** Returns only a boolean, so that the driver sends it together with the next statement. */
     private static final String LIMITS = "SELECT concat("
@@ -39,6 +39,7 @@ public final class RowInTransaction {
     }
 
     /** Lets the server end the transaction of a paused host, so that its successor can change the same rows. */
+    @Override
     public void begin(Connection connection, int idleSeconds) throws SQLException {
         if (postgres) {
             try (PreparedStatement statement = connection.prepareStatement(
@@ -50,6 +51,7 @@ public final class RowInTransaction {
     }
 
     /** From here on, a paused host keeps its locks only for one lease. Returns whether the row was as expected. */
+    @Override
     public boolean write(Connection connection, StoredChild child) throws SQLException {
         OwnedRowWrites.Update update = writes.update(
                 new Row(child, 0), " AND incarnation = ? AND revision = ?", child.incarnation(), child.revision() - 1);
@@ -65,6 +67,7 @@ public final class RowInTransaction {
     }
 
     /** Called after the commit. Throws an exception if the commit may still be lost. */
+    @Override
     public void confirm(Connection connection) throws SQLException {
         if (postgres) {
             Statements.requireReplicated(connection.getWarnings());

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -19,7 +20,7 @@ import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /** The transactions of the application, for the children of one supervisor. */
-public record SpringTransactions(TransactionalMethods methods, RowInTransaction rows) implements Transactions {
+public record SpringTransactions(TransactionalMethods methods, TurnStatements rows) implements Transactions {
 
     private static final int DEEPEST = 20;
 

@@ -43,6 +43,7 @@ public final class TransactionManagers {
     private final DataSource ofStore;
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
+    private final boolean tableExists;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
     /** @param permits shared by all managers of the data source */
@@ -62,10 +63,13 @@ public final class TransactionManagers {
         }
     }
 
-    public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
+    /** @param tableExists false where the test kit keeps the rows in memory */
+    public TransactionManagers(
+            ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table, boolean tableExists) {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
+        this.tableExists = tableExists;
     }
 
     /** @param who names what is transactional, at the beginning of a sentence */
@@ -165,7 +169,9 @@ public final class TransactionManagers {
 
     private Map<String, ?> placeOfTable(DataSource dataSource) {
         JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-        jdbc.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
+        if (tableExists) {
+            jdbc.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
+        }
         return SupportedDatabases.requireForMode(ofStore) == Dialect.POSTGRESQL
                 ? jdbc.queryForMap(
                         "SELECT current_database() AS d, extract(epoch FROM pg_postmaster_start_time()) AS s, CAST(to_regclass(?) AS oid) AS t",

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -37,7 +38,7 @@ public final class TurnTransaction implements Transaction {
     private static final int USUAL_SECONDS = 10;
 
     private final TransactionalMethods.Found method;
-    private final RowInTransaction rows;
+    private final TurnStatements rows;
     private final TransactionStatus status;
     private final int limitSeconds;
     private final long beganNanos = System.nanoTime();
@@ -49,7 +50,7 @@ public final class TurnTransaction implements Transaction {
     /** The limit of the connection before the row was written; null until then. */
     private @Nullable Integer usualMillis;
 
-    private TurnTransaction(TransactionalMethods.Found method, boolean ofJob, RowInTransaction rows) {
+    private TurnTransaction(TransactionalMethods.Found method, boolean ofJob, TurnStatements rows) {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition(method.attribute());
         definition.setName(method.name());
         int timeout = definition.getTimeout() > 0
@@ -63,7 +64,7 @@ public final class TurnTransaction implements Transaction {
     }
 
     static Transaction begin(
-            String child, TransactionalMethods.Found method, boolean ofJob, RowInTransaction rows, OutsideSql outside) {
+            String child, TransactionalMethods.Found method, boolean ofJob, TurnStatements rows, OutsideSql outside) {
         TurnTransaction transaction = new TurnTransaction(method, ofJob, rows);
         try {
             TransactionSynchronizationManager.registerSynchronization(transaction.new First());

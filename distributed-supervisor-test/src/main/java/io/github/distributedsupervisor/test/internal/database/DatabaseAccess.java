@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.test.internal.database;
 
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -10,6 +12,8 @@ public final class DatabaseAccess {
     private final MemoryDatabase database;
     private final int node;
     private final Supplier<Path> lockFolder;
+    private final Transactions withoutSql = new TransactionsWithoutSql();
+    private volatile Supplier<Transactions> transactions = () -> withoutSql;
 
     DatabaseAccess(MemoryDatabase database, int node, Supplier<Path> lockFolder) {
         this.database = database;
@@ -25,8 +29,21 @@ public final class DatabaseAccess {
     /** The same, with rows that own the children if the application or the test wants that. */
     public ChildStore storeOf(String supervisor, long toleranceMillis, boolean rowsOwn) {
         database.register(supervisor);
-        return new MemoryStore(
-                database, this, supervisor, toleranceMillis, lockFolder.get(), rowsOwn || database.rowsOwn);
+        return new MemoryStore(database, this, supervisor, toleranceMillis, lockFolder.get(), rowsOwn || rowsOwn());
+    }
+
+    /** Whether the test wants rows that own the children. */
+    public boolean rowsOwn() {
+        return database.rowsOwn;
+    }
+
+    /** Lets the rows of transactional children follow the transactions of the application. */
+    public void commitWith(Supplier<Transactions> application) {
+        transactions = application;
+    }
+
+    Transactions transactions() {
+        return transactions.get();
     }
 
     int node() {

@@ -4,8 +4,11 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The rows of all supervisors, and who can reach them. Each statement is atomic. Safe for use by several threads. */
@@ -15,8 +18,11 @@ public final class MemoryDatabase implements AutoCloseable {
     static final class Rows {
         final Map<String, StoredChild> children = new HashMap<>();
         final Map<String, Long> dueAt = new HashMap<>();
+        final Set<String> locked = new HashSet<>();
         Group group = Group.NONE;
     }
+
+    private static final long LOCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Map<String, Rows> bySupervisor = new HashMap<>();
     private final Map<Integer, DatabaseAccess> processes = new HashMap<>();
@@ -90,6 +96,34 @@ public final class MemoryDatabase implements AutoCloseable {
             throw new IllegalStateException("the test has made the database unavailable for node " + node);
         }
         return statement.apply(bySupervisor.computeIfAbsent(supervisor, name -> new Rows()));
+    }
+
+    /** Called by a statement, which fails if it has to wait for too long. */
+    synchronized void awaitUnlocked(Rows rows, List<String> names) {
+        long end = System.nanoTime() + LOCK_NANOS;
+        try {
+            while (names.stream().anyMatch(rows.locked::contains)) {
+                long left = end - System.nanoTime();
+                if (left <= 0) {
+                    throw new IllegalStateException("a transaction still locks one of the rows " + names);
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the wait for a locked row was interrupted", e);
+        }
+    }
+
+    /** Ends a transaction, also that of a node which has lost its access meanwhile. */
+    synchronized void unlock(String supervisor, StoredChild written, boolean committed) {
+        Rows rows = Objects.requireNonNull(bySupervisor.get(supervisor));
+        if (committed) {
+            rows.children.put(written.name(), written);
+            rows.dueAt.remove(written.name());
+        }
+        rows.locked.remove(written.name());
+        notifyAll();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
-import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
@@ -32,7 +31,7 @@ record MemoryStore(
 
     private static final String ONLY_FENCED = "in the database mode, only a listed node may change the store";
 
-    private <T> T run(Function<Rows, T> statement) {
+    <T> T run(Function<Rows, T> statement) {
         return database.run(access, supervisor, statement);
     }
 
@@ -48,14 +47,7 @@ record MemoryStore(
 
     @Override
     public Optional<RowTable> rowsFor(String node) {
-        MemoryRows.Access statements = new MemoryRows.Access() {
-            @Override
-            public <T> T run(Function<MemoryRows.Tables, T> statement) {
-                return MemoryStore.this.run(
-                        rows -> statement.apply(new MemoryRows.Tables(rows.children, rows.dueAt, rows.group)));
-            }
-        };
-        return rowsOwn ? Optional.of(new MemoryRows(node, statements)) : Optional.empty();
+        return rowsOwn ? Optional.of(new LockedRows(node, this)) : Optional.empty();
     }
 
     @Override

@@ -2,10 +2,13 @@ package io.github.distributedsupervisor.test.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -59,6 +62,23 @@ final class SpringDatabaseMode {
                 .registerSingleton(
                         "supervisorClusterDatabase",
                         Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, customizer));
+        context.getBeanFactory()
+                .registerSingleton("supervisorClusterRows", new Rows(setup, context.getEnvironment(), ownName));
+    }
+
+    private record Rows(NodeSetup setup, ConfigurableEnvironment environment, String ownName) implements RowsOfTest {
+
+        @Override
+        public boolean ownChildren() {
+            Binder application = propertiesWithout(environment, ownName);
+            return toleranceMillis(setup, application) != null
+                    && (setup.database().rowsOwn() || isDatabase(application, RECORDS));
+        }
+
+        @Override
+        public void commitWith(Supplier<Transactions> application) {
+            setup.database().commitWith(application);
+        }
     }
 
     /** Null when neither the test nor the application wants the mode. */

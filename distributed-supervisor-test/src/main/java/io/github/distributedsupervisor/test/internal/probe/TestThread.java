@@ -15,6 +15,11 @@ public final class TestThread implements Executor {
         tasks.add(task);
     }
 
+    /** Whether a task runs now. */
+    public boolean isRunning() {
+        return running;
+    }
+
     /** Runs all tasks, including those that are added by these tasks. Does nothing when a task calls it. */
     public void runAll() {
         if (running) {

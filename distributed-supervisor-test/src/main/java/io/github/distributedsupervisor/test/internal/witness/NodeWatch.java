@@ -4,7 +4,9 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ public final class NodeWatch implements ChildWatch {
     private final LifeLog log;
     private final int node;
     private final LostAnswers lostAnswers;
+    private final CommitFaults commitFaults;
     private final Object lock = new Object();
     private final Queue<Turn> waiting = new ArrayDeque<>();
     private final List<Executor> singleThreads = new ArrayList<>();
@@ -44,7 +47,8 @@ public final class NodeWatch implements ChildWatch {
     private int turns;
 
     /** Creates a watch for a running node. */
-    public NodeWatch(LifeLog log, int node, LostAnswers lostAnswers) {
+    public NodeWatch(LifeLog log, int node, LostAnswers lostAnswers, CommitFaults commitFaults) {
+        this.commitFaults = commitFaults;
         this.lostAnswers = lostAnswers;
         this.log = log;
         this.node = node;
@@ -84,6 +88,11 @@ public final class NodeWatch implements ChildWatch {
             @Override
             public boolean losesAnswer() {
                 return lostAnswers.take(name);
+            }
+
+            @Override
+            public Transaction watch(Transaction begun) {
+                return commitFaults.applyTo(name, begun);
             }
 
             @Override

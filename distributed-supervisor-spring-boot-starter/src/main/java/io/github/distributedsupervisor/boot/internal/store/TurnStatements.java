@@ -1,0 +1,25 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** The statements that the library adds to the transaction of a turn. */
+public interface TurnStatements {
+
+    /** For the test kit, which keeps the rows in memory. */
+    TurnStatements WITHOUT_ROW = (connection, child) -> {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SELECT 1"); // fails where the write would, such as after an error that was caught
+            return true;
+        }
+    };
+
+    default void begin(Connection connection, int idleSeconds) throws SQLException {}
+
+    /** Returns whether the row was as expected. */
+    boolean write(Connection connection, StoredChild child) throws SQLException;
+
+    default void confirm(Connection connection) throws SQLException {}
+}

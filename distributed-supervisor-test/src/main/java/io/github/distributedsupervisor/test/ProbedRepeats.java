@@ -1,0 +1,86 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.internal.calls.CallNumber;
+import io.github.distributedsupervisor.internal.calls.OnceMethod;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the messages for a transactional child that is tested alone, and repeats what a supervisor would: a message that
+ * an instance has left in its mailbox, and a call with a receipt whose turn was set back.
+ */
+final class ProbedRepeats {
+
+    /** In the place of a timeout. */
+    private static final int MOST_ATTEMPTS = 10;
+
+    private final ProbedLife life;
+    private final Map<String, OnceMethod> onceMethods;
+    private final UUID sender = UUID.randomUUID();
+    private final NavigableSet<Long> open = new TreeSet<>();
+    private final Queue<Runnable> due = new ArrayDeque<>();
+    private long count;
+
+    ProbedRepeats(ProbedLife life, Class<?> type) {
+        this.life = life;
+        this.onceMethods = OnceMethod.allOf(type);
+    }
+
+    /** @param once null when the call has no receipt */
+    record Sent(
+            Envelope.Kind kind,
+            Object message,
+            Map<String, String> headers,
+            @Nullable OnceMethod once) {}
+
+    void send(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
+        OnceMethod once = kind == Envelope.Kind.INVOKE ? onceMethods.get(((Object[]) message)[0]) : null;
+        long number = count++;
+        open.add(number);
+        // a key needs no number, with which its receipt would last as long as this sender waits
+        Map<String, String> all = once == null || once.keyIn((Object[]) message) != null
+                ? headers
+                : new CallNumber(sender, number, open.first(), once).addTo(headers);
+        attempt(new Sent(kind, message, all, once), 1, reply -> {
+            open.remove(number);
+            replyTo.accept(reply);
+        });
+    }
+
+    private void attempt(Sent sent, int attempt, Consumer<Reply> replyTo) {
+        life.transmit(sent.kind(), sent.message(), sent.headers(), reply -> {
+            boolean again = reply instanceof Reply.Refused || (reply instanceof Reply.Lost && sent.once() != null);
+            if (again && attempt < MOST_ATTEMPTS) {
+                due.add(() -> repeat(sent, attempt + 1, reply, replyTo));
+            } else {
+                replyTo.accept(reply);
+            }
+        });
+    }
+
+    private void repeat(Sent sent, int attempt, Reply last, Consumer<Reply> replyTo) {
+        if (life.takesMessages()) {
+            attempt(sent, attempt, replyTo);
+        } else {
+            Reply kept = life.receiptOf(sent);
+            replyTo.accept(kept != null ? kept : last);
+        }
+    }
+
+    /** Returns false when nothing was to be repeated. */
+    boolean repeatNext() {
+        Runnable next = due.poll();
+        if (next != null) {
+            next.run();
+        }
+        return next != null;
+    }
+}

@@ -1,0 +1,50 @@
+package io.github.distributedsupervisor.test.internal.transactions;
+
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.spi.StoredChild;
+import org.jspecify.annotations.Nullable;
+
+/** Passes all calls to another transaction. */
+abstract class ForwardingTransaction implements Transaction {
+
+    private final Transaction inner;
+
+    ForwardingTransaction(Transaction inner) {
+        this.inner = inner;
+    }
+
+    @Override
+    public boolean mustRollBack(@Nullable Throwable failure) {
+        return inner.mustRollBack(failure);
+    }
+
+    @Override
+    public boolean meetsSetback(Throwable failure) {
+        return inner.meetsSetback(failure);
+    }
+
+    @Override
+    public boolean write(StoredChild row) {
+        return inner.write(row);
+    }
+
+    @Override
+    public void commit(Steps steps) {
+        inner.commit(steps);
+    }
+
+    @Override
+    public boolean wasRefused(Throwable failure) {
+        return inner.wasRefused(failure);
+    }
+
+    @Override
+    public void rollBack() {
+        inner.rollBack();
+    }
+
+    @Override
+    public String explain(Throwable failure) {
+        return inner.explain(failure);
+    }
+}
