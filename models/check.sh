@@ -62,4 +62,21 @@ check fails UPDATE ASLEEP MARK_WHILE_WAITING # or while a dropped node has a lea
 check fails EMPTY STEPS=2 UPDATE FIRST_BESIDE_OLD          # the first list has the mark, and an old node
 check fails EMPTY STEPS=2 LEFT_OVER FAULTS=0 FIRST_OVER_MAP # or the map has an entry
 check fails EMPTY STEPS=2 UPDATE FIRST_REPLACES            # a late first list replaces another one
+
+cp "$models/transactions.pml" model.pml
+check holds TAKES=3
+check holds RESTORES=1
+check fails NO_FENCE                  # a transaction commits whoever owns the row
+check fails BLIND_TAKE                # a take does not demand the version that it has read
+check fails KEEP_MEMORY               # the instance keeps its fields after a rollback
+check fails SAVE_MEMORY               # a stop saves the state of an unfinished method
+check fails SAVE_BEFORE_COMMIT        # the new record also enters the queue of saves
+check fails SAVE_DURING_COMMIT        # the host changes the record between the fence and the end of the commit
+check fails GO_ON_AFTER_UNKNOWN       # the host treats a commit without an answer as a rollback
+check fails READ_AFTER_UNKNOWN        # or believes a read of the row
+check fails RESTORES=1 COVERING_FENCE # the fence accepts an older row, as the save of another child does
+check fails RESTORES=1 WRITE_BACK     # the saves of a transactional child do
+check fails RESTORES=1 FIXED_LEAP     # a take after a restore repeats the revisions of a lost one
+check fails ENTRY_CONTENT             # a take continues from the entry of a child that was let go, whatever change the row has
+check fails LET_GO=1                  # that entry has the revision of a late commit
 exit $wrong
