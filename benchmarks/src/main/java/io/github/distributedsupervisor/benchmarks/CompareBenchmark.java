@@ -115,7 +115,7 @@ public final class CompareBenchmark {
     }
 
     /** Copies this jar and puts the library of another build into it, so that the same code measures both builds. */
-    private static Path withLibraryOf(Path other, Path own) throws IOException {
+    static Path withLibraryOf(Path other, Path own) throws IOException {
         Path mixed = Files.createTempFile("benchmarks", ".jar");
         mixed.toFile().deleteOnExit();
         Files.copy(own, mixed, StandardCopyOption.REPLACE_EXISTING);

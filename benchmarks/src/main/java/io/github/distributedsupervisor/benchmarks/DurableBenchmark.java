@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.benchmarks.CartNode.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -19,35 +20,21 @@ public final class DurableBenchmark {
 
     private DurableBenchmark() {}
 
+    /** With the argument {@code local}, it only compares local calls with plain updates. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         HostProcess.endOnFailure();
         HostProcess.takeProperties(arguments);
         String classPath = System.getProperty("java.class.path");
         createTables(SupervisedCarts.database());
         Figures figures = new Figures();
-        try (MeasuredCluster own = new MeasuredCluster(classPath, CartNode.Kind.SUPERVISOR, 2);
-                MeasuredCluster pekko = new MeasuredCluster(classPath, CartNode.Kind.PEKKO, 2)) {
-            for (int round = -WARM_UP; round < ROUNDS; round++) {
-                Figures kept = round < 0 ? new Figures() : figures;
-                for (int callers : List.of(1, CartNode.CALLERS)) {
-                    add(
-                            kept,
-                            "local calls/s beside UPDATE, callers " + callers,
-                            own.ask(Command.LOCAL, callers),
-                            own.ask(Command.UPDATE, callers));
-                    add(
-                            kept,
-                            "remote calls/s beside Pekko, callers " + callers,
-                            own.ask(Command.REMOTE, callers),
-                            pekko.ask(Command.REMOTE, callers));
+        try (MeasuredCluster own = new MeasuredCluster(classPath, CartNode.Kind.SUPERVISOR, 2)) {
+            if (List.of(arguments).contains("local")) {
+                calls(own, null, figures);
+            } else {
+                try (MeasuredCluster pekko = new MeasuredCluster(classPath, CartNode.Kind.PEKKO, 2)) {
+                    calls(own, pekko, figures);
+                    wakings(own, pekko, figures);
                 }
-            }
-            for (int round = -WARM_UP; round < ROUNDS; round++) {
-                add(
-                        round < 0 ? new Figures() : figures,
-                        "wakings/s beside Pekko",
-                        wake(own),
-                        pekko.ask(Command.EACH, WOKEN));
             }
         }
         for (String name : figures.names()) {
@@ -55,6 +42,34 @@ public final class DurableBenchmark {
             if (!name.endsWith(PEER)) {
                 Figures.print(name + ", ratio", Figures.ratio(figures.of(name), figures.of(name + PEER)));
             }
+        }
+    }
+
+    private static void calls(MeasuredCluster own, @Nullable MeasuredCluster pekko, Figures figures)
+            throws IOException {
+        for (int round = -WARM_UP; round < ROUNDS; round++) {
+            Figures kept = round < 0 ? new Figures() : figures;
+            for (int callers : List.of(1, CartNode.CALLERS)) {
+                add(
+                        kept,
+                        "local calls/s beside UPDATE, callers " + callers,
+                        own.ask(Command.LOCAL, callers),
+                        own.ask(Command.UPDATE, callers));
+                if (pekko != null) {
+                    add(
+                            kept,
+                            "remote calls/s beside Pekko, callers " + callers,
+                            own.ask(Command.REMOTE, callers),
+                            pekko.ask(Command.REMOTE, callers));
+                }
+            }
+        }
+    }
+
+    private static void wakings(MeasuredCluster own, MeasuredCluster pekko, Figures figures)
+            throws IOException, InterruptedException {
+        for (int round = -WARM_UP; round < ROUNDS; round++) {
+            add(round < 0 ? new Figures() : figures, "wakings/s beside Pekko", wake(own), pekko.ask(Command.EACH, WOKEN));
         }
     }
 

@@ -1,0 +1,43 @@
+package io.github.distributedsupervisor.benchmarks;
+
+import io.github.distributedsupervisor.benchmarks.MeasuredNode.Command;
+import io.github.distributedsupervisor.benchmarks.MeasuredNode.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Compares the plain calls of this build with those of another one. The two take turns, so a machine that is slow for a
+ * while slows down both.
+ */
+public final class BuildsBenchmark {
+
+    private static final int WARM_UP = Integer.getInteger("warm-up", 10);
+    private static final int ROUNDS = Integer.getInteger("rounds", 15);
+    private static final String BEFORE = ", before";
+
+    private BuildsBenchmark() {}
+
+    /** Arguments: {@code local} or {@code remote}, and the benchmarks.jar of the other build. */
+    public static void main(String[] arguments) throws IOException {
+        HostProcess.endOnFailure();
+        if (arguments.length != 2 || !List.of("local", "remote").contains(arguments[0])) {
+            throw new IllegalArgumentException("give 'local' or 'remote', and the benchmarks.jar of another build");
+        }
+        String name = arguments[0] + " calls/s";
+        int remote = arguments[0].equals("remote") ? 1 : 0;
+        Path own = Path.of(System.getProperty("java.class.path"));
+        Path other = CompareBenchmark.withLibraryOf(Path.of(arguments[1]), own);
+        Figures figures = new Figures();
+        try (MeasuredCluster now = new MeasuredCluster(own.toString(), Kind.SUPERVISOR, 2);
+                MeasuredCluster before = new MeasuredCluster(other.toString(), Kind.SUPERVISOR, 2)) {
+            for (int round = -WARM_UP; round < ROUNDS; round++) {
+                Figures kept = round < 0 ? new Figures() : figures;
+                kept.add(name, now.ask(Command.CALL, remote)[0]);
+                kept.add(name + BEFORE, before.ask(Command.CALL, remote)[0]);
+            }
+        }
+        figures.names().forEach(each -> Figures.print(each, Rounds.median(figures.of(each))));
+        Figures.print(name + ", ratio", Figures.ratio(figures.of(name), figures.of(name + BEFORE)));
+    }
+}
