@@ -44,16 +44,24 @@ public record Delivery(
 
     /** A copy that ignores every reply after the first. */
     Delivery once() {
-        AtomicBoolean replied = new AtomicBoolean();
-        return new Delivery(
-                envelope,
-                expiresAtNanos,
-                reply -> {
-                    if (replied.compareAndSet(false, true)) {
-                        replyTo.accept(reply);
-                    }
-                },
-                task);
+        return new Delivery(envelope, expiresAtNanos, new FirstReply(replyTo), task);
+    }
+
+    /** One object for the flag and the receiver, because each call needs both. */
+    private static final class FirstReply extends AtomicBoolean implements Consumer<Reply> {
+
+        private final transient Consumer<Reply> receiver;
+
+        FirstReply(Consumer<Reply> receiver) {
+            this.receiver = receiver;
+        }
+
+        @Override
+        public void accept(Reply reply) {
+            if (compareAndSet(false, true)) {
+                receiver.accept(reply);
+            }
+        }
     }
 
     Delivery losingAnswer() {

@@ -345,7 +345,9 @@ final class MessageHandling {
                     : new Reply.Lost("the backups or the store have not confirmed its change: "
                             + FailureText.summaryOf(failure));
             delivery.reply(sent);
-            repetitions.forEach(each -> each.reply(sent));
+            for (int i = 0; i < repetitions.size(); i++) { // allocates nothing, because each call passes here
+                repetitions.get(i).reply(sent);
+            }
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class PartitionTable {
     private volatile long changedAt;
 
     private volatile Members members = new Members(Set.of(), Set.of());
+    private volatile @Nullable Self self;
+
+    private record Self(UUID id, String text) {}
 
     private record Members(Set<Member> all, Set<String> ids) {}
 
@@ -52,7 +56,13 @@ public final class PartitionTable {
 
     /** The current id of this member. The merge of a split cluster changes it. */
     String self() {
-        return NodeIds.textOf(hazelcast.getCluster().getLocalMember().getUuid());
+        UUID current = hazelcast.getCluster().getLocalMember().getUuid();
+        Self known = self;
+        if (known == null || !known.id().equals(current)) { // asked twice for each message
+            known = new Self(current, NodeIds.textOf(current));
+            self = known;
+        }
+        return known.text();
     }
 
     public Set<String> members() {
