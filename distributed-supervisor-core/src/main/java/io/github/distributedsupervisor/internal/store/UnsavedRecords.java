@@ -229,7 +229,8 @@ final class UnsavedRecords {
 
     /** Small records wait for the end of a call that is not slow, because a commit costs more than many rows. */
     private boolean gathers() {
-        return mayShare(ready.peek())
+        return !attempts.isEmpty()
+                && mayShare(ready.peek())
                 && ready.size() < MOST_TOGETHER
                 && attempts.stream().anyMatch(each -> !each.slow);
     }
@@ -252,8 +253,9 @@ final class UnsavedRecords {
         while (!ready.isEmpty() && isPostponed(ready.element())) {
             postponed.add(ready.remove());
         }
-        long underWay = attempts.stream().filter(each -> each.postponed).count();
-        if (postponed.isEmpty() || 4 * underWay >= atOnce || (atOnce == 1 && !ready.isEmpty())) {
+        if (postponed.isEmpty()
+                || 4 * attempts.stream().filter(each -> each.postponed).count() >= atOnce
+                || (atOnce == 1 && !ready.isEmpty())) {
             return ready.poll();
         }
         Unsaved oldest = postponed.iterator().next();

@@ -137,16 +137,26 @@ final class StoreConnections implements AutoCloseable {
             if (each.rank < purpose.rank && waiting.contains(each)) {
                 return false;
             }
-            if (each.rank <= purpose.rank
-                    && taken().filter(place -> place.purpose.rank >= each.rank).count() >= each.shareOf(limit)) {
+            if (each.rank <= purpose.rank && takenFrom(each) >= each.shareOf(limit)) {
                 return false;
             }
         }
         return true;
     }
 
-    private Stream<Place> taken() {
-        return Stream.concat(inUse.stream(), abandoned.stream());
+    /** How many places this purpose and the less urgent ones have. */
+    private int takenFrom(Purpose purpose) {
+        int count = 0;
+        for (Place place : taken()) {
+            count += place.purpose.rank >= purpose.rank ? 1 : 0;
+        }
+        return count;
+    }
+
+    private List<Place> taken() {
+        return abandoned.isEmpty()
+                ? inUse
+                : Stream.concat(inUse.stream(), abandoned.stream()).toList();
     }
 
     /** Null while the caller has to wait. A place without a link borrows one. */
@@ -154,7 +164,7 @@ final class StoreConnections implements AutoCloseable {
         if (purpose.isForChildren() && connector.lendsForChildren()) {
             return occupy(purpose, null);
         }
-        boolean oneComesBack = inUse.stream().anyMatch(this::keepsLinkOf);
+        boolean oneComesBack = !inUse.isEmpty() && inUse.stream().anyMatch(this::keepsLinkOf);
         boolean waits = oneComesBack && millisSince(began) < GROW_MILLIS;
         if (!idle.isEmpty()) {
             int last = idle.size() - 1;
@@ -220,7 +230,7 @@ final class StoreConnections implements AutoCloseable {
 
     private void beginLogin() {
         logins.values().removeIf(began -> millisSince(began) > LOGIN_MILLIS);
-        if (logins.size() + taken().count() >= limit
+        if (logins.size() + taken().size() >= limit
                 || logins.values().stream().anyMatch(began -> millisSince(began) < SLOW_LOGIN_MILLIS)
                 || (failedLogin != null && failedLogin.delaysNext())) {
             return;
