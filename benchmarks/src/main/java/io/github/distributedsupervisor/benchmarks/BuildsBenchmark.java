@@ -33,8 +33,9 @@ public final class BuildsBenchmark {
                 MeasuredCluster before = new MeasuredCluster(other.toString(), Kind.SUPERVISOR, 2)) {
             for (int round = -WARM_UP; round < ROUNDS; round++) {
                 Figures kept = round < 0 ? new Figures() : figures;
-                kept.add(name, now.ask(Command.CALL, remote)[0]);
-                kept.add(name + BEFORE, before.ask(Command.CALL, remote)[0]);
+                for (MeasuredCluster each : round % 2 == 0 ? List.of(now, before) : List.of(before, now)) {
+                    kept.add(each.equals(now) ? name : name + BEFORE, each.ask(Command.CALL, remote)[0]);
+                }
             }
         }
         figures.names().forEach(each -> Figures.print(each, Rounds.median(figures.of(each))));

@@ -69,7 +69,11 @@ public final class DurableBenchmark {
     private static void wakings(MeasuredCluster own, MeasuredCluster pekko, Figures figures)
             throws IOException, InterruptedException {
         for (int round = -WARM_UP; round < ROUNDS; round++) {
-            add(round < 0 ? new Figures() : figures, "wakings/s beside Pekko", wake(own), pekko.ask(Command.EACH, WOKEN));
+            add(
+                    round < 0 ? new Figures() : figures,
+                    "wakings/s beside Pekko",
+                    wake(own),
+                    pekko.ask(Command.EACH, WOKEN));
         }
     }
 
