@@ -97,6 +97,40 @@ class PostgresGuestIT extends GuestContract {
         assertThat(usual).contains("transaction_isolation=serializable");
     }
 
+    /** Only a session that the node has for itself keeps the settings, so that a write needs no transaction around it. */
+    @ParameterizedTest
+    @CsvSource({
+        "false, off, on, true",
+        "false, on, on, true",
+        "false, remote_apply, remote_apply, false",
+        "true, off, on, false"
+    })
+    void eachWriteHasItsSettings(boolean pooled, String commits, String used, boolean ofSession) throws IOException {
+        TestDatabase direct = create("shop");
+        direct.sql()
+                .execute("ALTER DATABASE shop SET default_transaction_isolation = serializable;"
+                        + " ALTER DATABASE shop SET synchronous_commit = " + commits);
+        Replica node = startTwo(pooled ? servers.pooled("shop", 2) : direct, 1).get(0);
+        direct.sql().execute("""
+                CREATE TABLE seen (settings TEXT, of_session BOOLEAN);
+                CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                  INSERT INTO seen SELECT concat_ws(', ', current_setting('transaction_isolation'),
+                    current_setting('lock_timeout'), current_setting('statement_timeout'),
+                    current_setting('client_min_messages'), current_setting('synchronous_commit')),
+                    current_setting('default_transaction_isolation') <> 'serializable';
+                  RETURN NEW; END $$;
+                CREATE TRIGGER note BEFORE UPDATE ON supervised_child FOR EACH ROW EXECUTE FUNCTION note()""");
+
+        try (Increments calls = new Increments(1, counter -> node.add(counter, 1))) {
+            calls.awaitAnswers();
+        }
+
+        assertThat(direct.sql().queryForList("SELECT DISTINCT settings FROM seen", String.class))
+                .containsExactly("read committed, 900ms, 9s, warning, " + used);
+        assertThat(direct.sql().queryForList("SELECT DISTINCT of_session FROM seen", Boolean.class))
+                .containsExactly(ofSession);
+    }
+
     /** An administrator who cancels the waiting commits makes them succeed without the replica. */
     @ParameterizedTest
     @CsvSource({"on, false", "local, true"})

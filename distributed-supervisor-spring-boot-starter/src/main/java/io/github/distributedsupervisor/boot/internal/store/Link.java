@@ -22,6 +22,10 @@ final class Link {
 
     final Connection connection;
     final boolean borrowed;
+
+    /** Whether its session on PostgreSQL keeps the settings that a write needs. */
+    final boolean isSetForWrites;
+
     final long openedNanos = System.nanoTime();
     long idleSinceNanos = openedNanos;
 
@@ -52,6 +56,7 @@ final class Link {
             if (dialect == Dialect.MYSQL) {
                 limitLocks();
             }
+            this.isSetForWrites = dialect == Dialect.POSTGRESQL && !borrowed && setForWrites();
         } catch (SQLException | RuntimeException e) {
             JdbcUtils.closeConnection(connection);
             throw e;
@@ -64,6 +69,11 @@ final class Link {
         } catch (SQLException | AbstractMethodError e) {
             return UNKNOWN;
         }
+    }
+
+    private boolean setForWrites() throws SQLException {
+        limitAnswers(Purpose.READ.seconds * 1_000);
+        return PostgresSettings.setForSession(connection);
     }
 
     private void limitLocks() throws SQLException {

@@ -18,7 +18,7 @@ public final class RowInTransaction implements TurnStatements {
     /** Returns only a boolean, so that the driver sends it together with the next statement. */
     private static final String LIMITS = "SELECT concat("
             + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
-            + Statements.DURABILITY + ") IS NULL; ";
+            + PostgresSettings.DURABILITY + ") IS NULL; ";
 
     /** Invalid values, constraints, conflicts, errors of triggers, and a lock that was not granted. */
     private static final Pattern REFUSED_COMMIT = Pattern.compile("(22|23|42|P0)...|40001|40P01|55P03");

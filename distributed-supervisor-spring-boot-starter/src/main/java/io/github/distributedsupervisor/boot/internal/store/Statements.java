@@ -31,6 +31,7 @@ import org.springframework.jdbc.core.RowMapper;
  *   <li>The server ends a wait for a lock. No statement is cancelled, because PostgreSQL would then report a commit as
  *       successful that its synchronous replica does not have.
  *   <li>On PostgreSQL, all settings end with the transaction, because a pooler gives the session to the application next.
+ *       Only a session that is this node's alone keeps those for writes, which saves each write three statements.
  * </ul>
  */
 public final class Statements {
@@ -44,21 +45,6 @@ public final class Statements {
 
     /** A server that is read-only must not be flooded with logins. */
     private static final long REPLACE_MILLIS = 100;
-
-    /** Lets a commit wait for the disk and the replica, and tell when that wait was cancelled. */
-    static final String DURABILITY = "set_config('client_min_messages', 'warning', true),"
-            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
-            + " THEN set_config('synchronous_commit', 'on', true) END";
-
-    /**
-     * With a higher isolation level, the heartbeats of two nodes would fail each other. This and all writes return only
-     * booleans, because the driver waits for the server before it sends a statement that returns text.
-     */
-    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED; SELECT concat("
-            + "set_config('lock_timeout', '" + (LOCK_SECONDS * 1_000 - 100) + "', true),"
-            + " set_config('statement_timeout', '#s', true),"
-            + " set_config('idle_in_transaction_session_timeout', '10s', true),"
-            + " " + DURABILITY + ") IS NULL; ";
 
     private final StoreConnections connections;
     private final @Nullable Dialect dialect;
@@ -206,14 +192,18 @@ public final class Statements {
             link.limitAnswers(seconds * 1_000 + MARGIN_MILLIS);
             String comment = canListStatements() ? commentOf(place) : "";
             boolean postgres = dialect == Dialect.POSTGRESQL;
-            String text = postgres
-                    ? BEGIN.replace("#", Integer.toString(seconds)) + comment + sql + "; " + comment + "COMMIT"
+            boolean bringsSettings =
+                    postgres && !(link.isSetForWrites && purpose == Purpose.WRITE && seconds == purpose.seconds);
+            String text = bringsSettings
+                    ? PostgresSettings.begin(seconds) + comment + sql + "; " + comment + "COMMIT"
                     : comment + sql;
             try (PreparedStatement statement = link.connection.prepareStatement(text)) {
                 bind(statement, 1, Arrays.asList(values));
                 statement.execute();
                 if (postgres) {
                     requireReplicated(statement.getWarnings());
+                }
+                if (bringsSettings) {
                     statement.getMoreResults(); // skips the two results of BEGIN
                     statement.getMoreResults();
                 }
