@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.spi.StoredChild;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,9 +217,9 @@ public final class StoreWrites {
             return List.of(deleteRow(first.name));
         }
         if (records.size() > 1 || !first.needsMap || map == null) {
-            return saveRows(records.stream()
-                    .map(taken -> Objects.requireNonNull(taken.record))
-                    .toList());
+            List<ChildRecord> all = new ArrayList<>(records.size());
+            records.forEach(taken -> all.add(Objects.requireNonNull(taken.record)));
+            return saveRows(all);
         }
         ChildRecord whole = map.apply(first.name);
         List<WriteResult> lostByMap = List.of(WriteResult.UNKNOWN);
@@ -242,8 +243,9 @@ public final class StoreWrites {
             store.save(RecordFormat.toStored(records.get(0)));
             return List.of(WriteResult.SAVED); // such a store does not tell of a newer row
         }
-        List<WriteResult> results =
-                rows.saveAll(records.stream().map(RecordFormat::toStored).toList());
+        List<StoredChild> children = new ArrayList<>(records.size());
+        records.forEach(record -> children.add(RecordFormat.toStored(record)));
+        List<WriteResult> results = rows.saveAll(children);
         for (int i = 0; i < records.size(); i++) {
             if (results.get(i) == WriteResult.SAVED) {
                 losses.saved(records.get(i));

@@ -7,11 +7,11 @@ import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.StoreReader;
 import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Lets {@code StoreWrites} save the changes of hosts in rows that own their children. */
 final class HostSaves implements BatchStore {
@@ -29,11 +29,13 @@ final class HostSaves implements BatchStore {
 
     @Override
     public List<WriteResult> saveAll(List<StoredChild> children) {
-        List<RowTable.Row> rows = children.stream().map(HostSaves::rowOf).toList();
-        List<Boolean> changed = table.save(rows);
-        return IntStream.range(0, children.size())
-                .mapToObj(i -> changed.get(i) ? WriteResult.SAVED : whyUnchanged(rows.get(i)))
-                .toList();
+        List<RowTable.Row> rows = new ArrayList<>(children.size());
+        children.forEach(child -> rows.add(rowOf(child)));
+        List<WriteResult> results = new ArrayList<>(children.size());
+        for (boolean changed : table.save(rows)) {
+            results.add(changed ? WriteResult.SAVED : whyUnchanged(rows.get(results.size())));
+        }
+        return results;
     }
 
     private static RowTable.Row rowOf(StoredChild child) {
