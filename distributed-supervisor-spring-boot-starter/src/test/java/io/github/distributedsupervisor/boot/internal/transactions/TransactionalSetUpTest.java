@@ -115,7 +115,7 @@ class TransactionalSetUpTest {
         beans.registerSingleton("second pool", new JdbcTransactionManager(new DriverManagerDataSource(url)));
         beans.registerSingleton("other", new JdbcTransactionManager(new DriverManagerDataSource(database(false))));
         beans.registerSingleton("copy", new JdbcTransactionManager(new DriverManagerDataSource(database(true))));
-        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child"));
+        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child", true));
     }
 
     private static String database(boolean withTable) {
