@@ -1,0 +1,196 @@
+package io.github.distributedsupervisor.benchmarks;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.SupervisedChild;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Profile;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Compares the calls of a transactional child with a {@code @Transactional} method that locks its row with {@code SELECT ... FOR UPDATE}. Both
+ * insert the same booking through the same pool of ten, and wait for the disk. The child is on the caller's node.
+ */
+public final class TransactionBenchmark {
+
+    private static final int WARM_UP = Integer.getInteger("warm-up", 6);
+    private static final int ROUNDS = Integer.getInteger("rounds", 11);
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
+    private static final String PROFILE = "transactions";
+    private static final String PLAIN = ", plain";
+    private static final List<Load> LOADS = List.of(
+            new Load("one caller", 1, 1, 0.6),
+            new Load("16 callers, 16 children", 16, 16, 0.55),
+            new Load("16 callers, one child", 16, 1, 0.85));
+
+    private record Load(String name, int callers, int accounts, double target) {}
+
+    private TransactionBenchmark() {}
+
+    public static void main(String[] arguments) {
+        HostProcess.endOnFailure();
+        HostProcess.takeProperties(arguments);
+        JdbcTemplate database = SupervisedCarts.database();
+        database.execute("CREATE TABLE account (id TEXT PRIMARY KEY, balance BIGINT NOT NULL)");
+        database.execute(
+                "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL)");
+        database.execute("INSERT INTO account SELECT 'plain-' || generate_series(0, 15), 0");
+        ApplicationContext context = start();
+        DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+        LockedAccounts locked = context.getBean(LockedAccounts.class);
+        List<Account> children = IntStream.range(0, 16)
+                .mapToObj(number -> supervisor.entity("account", "child-" + number, Account.class))
+                .toList();
+        List<Account> rows = IntStream.range(0, 16)
+                .<Account>mapToObj(number -> amount -> locked.deposit("plain-" + number, amount))
+                .toList();
+
+        Figures figures = new Figures();
+        for (int round = -WARM_UP; round < ROUNDS; round++) {
+            Figures kept = round < 0 ? new Figures() : figures;
+            for (Load load : LOADS) {
+                kept.add(load.name(), perSecond(load, children));
+                kept.add(load.name() + PLAIN, perSecond(load, rows));
+            }
+        }
+
+        checkBookings(database, "child-", children);
+        checkBookings(database, "plain-", rows);
+        for (Load load : LOADS) {
+            List<Double> own = figures.of(load.name());
+            List<Double> plain = figures.of(load.name() + PLAIN);
+            Figures.print(load.name() + ", calls/s", Rounds.median(own));
+            Figures.print(load.name() + PLAIN + " transactions/s", Rounds.median(plain));
+            Figures.print(load.name() + ", ratio (target " + load.target() + ")", Figures.ratio(own, plain));
+        }
+        HostProcess.end();
+    }
+
+    private static ApplicationContext start() {
+        return new SpringApplicationBuilder(Application.class)
+                .profiles(PROFILE)
+                .properties(
+                        "spring.main.banner-mode=off",
+                        "logging.config=classpath:logback-warnings.xml",
+                        "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
+                        "spring.datasource.username=postgres",
+                        "distributed-supervisor.defaults=v0.4",
+                        "distributed-supervisor.call-timeout=1m",
+                        "distributed-supervisor.cluster.type=database",
+                        "distributed-supervisor.cluster.records=database",
+                        "distributed-supervisor.cluster.name=transactions",
+                        "distributed-supervisor.store.type=jdbc",
+                        "distributed-supervisor.store.initialize-schema=always")
+                .run();
+    }
+
+    private static double perSecond(Load load, List<Account> accounts) {
+        long begin = System.nanoTime();
+        LongAdder calls = new LongAdder();
+        IntFunction<CompletableFuture<?>> caller = number -> CompletableFuture.runAsync(
+                () -> {
+                    for (; System.nanoTime() - begin < ROUND_NANOS; calls.increment()) {
+                        accounts.get(number % load.accounts()).deposit(1);
+                    }
+                },
+                task -> new Thread(task).start());
+        CompletableFuture.allOf(
+                        IntStream.range(0, load.callers()).mapToObj(caller).toArray(CompletableFuture<?>[]::new))
+                .join();
+        return calls.sum() * 1e9 / (System.nanoTime() - begin);
+    }
+
+    private static void checkBookings(JdbcTemplate database, String prefix, List<Account> accounts) {
+        for (int number = 0; number < accounts.size(); number++) {
+            Long booked = database.queryForObject(
+                    "SELECT sum(amount) FROM booking WHERE account = ?", Long.class, prefix + number);
+            if (!Objects.equals(booked, accounts.get(number).deposit(0))) {
+                throw new IllegalStateException(
+                        "the balance of " + prefix + number + " is not the sum of its bookings");
+            }
+        }
+    }
+
+    private static void book(JdbcTemplate jdbc, String account, long amount) {
+        jdbc.update("INSERT INTO booking (account, amount) VALUES (?, ?)", account, amount);
+    }
+
+    @EnableAutoConfiguration
+    @Import(LockedAccounts.class)
+    static class Application {}
+
+    interface Account {
+        /** Returns the new balance. */
+        long deposit(long amount);
+    }
+
+    @Profile(PROFILE) // the applications of the other benchmarks search this package too
+    @Durable(transactional = true)
+    @SupervisedChild(value = "account", onDemand = true)
+    static class AccountChild implements Account, Child, Stateful<Long> {
+
+        private final JdbcTemplate jdbc;
+        private String id = "";
+        private long balance;
+
+        AccountChild(JdbcTemplate jdbc) {
+            this.jdbc = jdbc;
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            id = context.id();
+        }
+
+        @Override
+        @Transactional
+        public long deposit(long amount) {
+            book(jdbc, id, amount);
+            balance += amount;
+            return balance;
+        }
+
+        @Override
+        public Long captureState() {
+            return balance;
+        }
+
+        @Override
+        public void restoreState(Long saved) {
+            balance = saved;
+        }
+    }
+
+    static class LockedAccounts {
+
+        private final JdbcTemplate jdbc;
+
+        LockedAccounts(JdbcTemplate jdbc) {
+            this.jdbc = jdbc;
+        }
+
+        @Transactional
+        public long deposit(String id, long amount) {
+            long balance = amount
+                    + Objects.requireNonNull(
+                            jdbc.queryForObject("SELECT balance FROM account WHERE id = ? FOR UPDATE", Long.class, id));
+            book(jdbc, id, amount);
+            jdbc.update("UPDATE account SET balance = ? WHERE id = ?", balance, id);
+            return balance;
+        }
+    }
+}
