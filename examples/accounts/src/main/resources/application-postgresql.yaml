@@ -1,7 +1,3 @@
 spring:
   datasource:
     url: jdbc:postgresql://localhost/accounts
-
-distributed-supervisor:
-  cluster:
-    records: database

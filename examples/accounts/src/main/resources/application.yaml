@@ -8,6 +8,11 @@ spring:
   datasource:
     # Spring closes the database, after the children have stopped. H2 writes each commit at once.
     url: jdbc:h2:file:./target/accounts;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0
+  jpa:
+    hibernate:
+      ddl-auto: update
+    # Otherwise a request keeps its connection while it waits for an account, which needs one too.
+    open-in-view: false
   mvc:
     problemdetails:
       enabled: true
@@ -21,4 +26,5 @@ distributed-supervisor:
     initialize-schema: always
   cluster:
     type: database
+    records: database
     name: accounts

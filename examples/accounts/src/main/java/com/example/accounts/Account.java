@@ -1,5 +1,6 @@
 package com.example.accounts;
 
+import io.github.distributedsupervisor.Cast;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
 import java.util.List;
@@ -17,6 +18,9 @@ interface Account {
     /** A transfer on its way. Each sender numbers its payments in order. */
     record Payment(long number, String to, long amount) {}
 
+    /** Does nothing if the account is open already. */
+    Statement open();
+
     Statement statement();
 
     /** Returns the new balance. Without a key, the library repeats a lost call, but the client must not. */
@@ -27,5 +31,9 @@ interface Account {
     long transfer(@RequestKey String key, String to, long amount);
 
     /** Takes payments, oldest first. The sender does not wait, because two accounts may pay each other at the same time. */
-    CompletableFuture<Void> receive(String from, List<Payment> payments);
+    @Cast
+    void receive(String from, List<Payment> payments);
+
+    /** Returns the number of the last payment that is booked from this sender, or 0. */
+    CompletableFuture<Long> lastReceived(String from);
 }

@@ -6,18 +6,16 @@ import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
-import io.github.distributedsupervisor.exception.SupervisorException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the ledger of one account, and delivers its outbox. */
-@Durable
+/** Keeps the ledger of one account, and delivers its outbox. Each booking commits together with the ledger. */
+@Durable(transactional = true)
 @SupervisedChild(
         value = Account.TYPE,
         onDemand = true,
@@ -25,10 +23,10 @@ import org.slf4j.LoggerFactory;
         answers = InsufficientFundsException.class)
 class AccountChild implements Account, Child, Stateful<Ledger> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AccountChild.class);
     private static final String OUTBOX = "outbox";
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    private final Bookings bookings;
     private final Set<String> awaitedReceivers = new HashSet<>();
     private Ledger ledger = new Ledger();
     private boolean reminderIsSet;
@@ -36,9 +34,22 @@ class AccountChild implements Account, Child, Stateful<Ledger> {
     @SuppressWarnings("NullAway.Init") // onStart comes first
     private ChildContext context;
 
+    AccountChild(Bookings bookings) {
+        this.bookings = bookings;
+    }
+
     @Override
     public void onStart(ChildContext newContext) {
         context = newContext;
+    }
+
+    @Override
+    @Transactional
+    public Statement open() {
+        if (ledger.open()) {
+            book(0); // so that an empty account is listed too
+        }
+        return statement();
     }
 
     @Override
@@ -47,57 +58,65 @@ class AccountChild implements Account, Child, Stateful<Ledger> {
     }
 
     @Override
+    @Transactional
     public long deposit(@Nullable String key, long amount) {
+        book(amount);
         return ledger.deposit(amount);
     }
 
     @Override
+    @Transactional // the booking, the ledger, the reminder and the receipt of the key commit together
     public long transfer(String key, String to, long amount) {
+        long left = ledger.pay(to, amount);
+        book(-amount);
         if (!reminderIsSet) {
-            context.remind(OUTBOX, Duration.ZERO); // saved before the payment, so that none is left without a reminder
+            context.remind(OUTBOX, Duration.ZERO);
             reminderIsSet = true;
         }
-        return ledger.pay(to, amount);
+        return left;
     }
 
     @Override
-    public void onSchedule(Due due) {
-        boolean saved = save();
-        if (saved) {
-            ledger.outboxByReceiver().forEach(this::send);
+    @Transactional
+    public void receive(String from, List<Payment> payments) {
+        for (Payment payment : payments) {
+            if (ledger.receive(from, payment)) {
+                book(payment.amount());
+            }
         }
-        reminderIsSet = !saved || ledger.underWay() > 0;
+    }
+
+    private void book(long amount) {
+        bookings.save(new Booking(context.id(), amount));
+    }
+
+    /** Has no transaction, because it calls other accounts. All payments that it finds are committed. */
+    @Override
+    public void onSchedule(Due due) {
+        ledger.outboxByReceiver().forEach(this::send);
+        reminderIsSet = ledger.underWay() > 0;
         if (reminderIsSet) {
             context.remind(OUTBOX, INTERVAL);
         }
     }
 
-    /** A payment may leave only when it is saved. Otherwise a crash could take it back after it has arrived. */
-    private boolean save() {
-        try {
-            return context.checkpoint().isStored();
-        } catch (SupervisorException e) {
-            LOG.warn("The payments of {} have to wait: {}", context.name(), e.getMessage());
-            return false;
-        }
-    }
-
     private void send(String to, List<Payment> payments) {
         if (awaitedReceivers.add(to)) {
+            Account receiver = context.supervisor().entity(TYPE, to, Account.class);
+            receiver.receive(context.id(), payments);
             context.consume(
-                    context.supervisor().entity(TYPE, to, Account.class).receive(context.id(), payments),
-                    confirmed -> {
+                    receiver.lastReceived(context.id()),
+                    number -> {
                         awaitedReceivers.remove(to);
-                        ledger.confirm(payments);
+                        ledger.confirm(to, number);
                     },
                     failure -> awaitedReceivers.remove(to)); // the next reminder sends them again
         }
     }
 
     @Override
-    public CompletableFuture<Void> receive(String from, List<Payment> payments) {
-        payments.forEach(payment -> ledger.receive(from, payment));
-        return CompletableFuture.completedFuture(null);
+    public CompletableFuture<Long> lastReceived(String from) {
+        return CompletableFuture.completedFuture(ledger.lastReceived(from));
     }
 
     @Override

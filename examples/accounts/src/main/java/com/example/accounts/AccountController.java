@@ -1,6 +1,7 @@
 package com.example.accounts;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,31 +16,39 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** The HTTP interface. The starter gives each failed call its status. */
 @RestController
-@RequestMapping("/accounts/{id}")
+@RequestMapping("/accounts")
 class AccountController {
 
     private static final String KEY = "Idempotency-Key";
     private static final long LARGEST_AMOUNT = 1_000_000_000;
 
     private final DistributedSupervisor supervisor;
+    private final Bookings bookings;
 
     record Booked(long balance) {}
 
-    AccountController(DistributedSupervisor supervisor) {
+    AccountController(DistributedSupervisor supervisor, Bookings bookings) {
         this.supervisor = supervisor;
+        this.bookings = bookings;
     }
 
-    @PutMapping
-    Account.Statement open(@PathVariable String id) {
-        return supervisor.entity(Account.TYPE, id, Account.class).statement();
-    }
-
+    /** Reads the table, so it wakes no account. */
     @GetMapping
+    List<Bookings.Balance> list() {
+        return bookings.highestBalances();
+    }
+
+    @PutMapping("/{id}")
+    Account.Statement open(@PathVariable String id) {
+        return supervisor.entity(Account.TYPE, id, Account.class).open();
+    }
+
+    @GetMapping("/{id}")
     Account.Statement read(@PathVariable String id) {
         return existing(id).statement();
     }
 
-    @PostMapping("/deposits")
+    @PostMapping("/{id}/deposits")
     Booked deposit(
             @PathVariable String id,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
@@ -47,7 +56,7 @@ class AccountController {
         return new Booked(existing(id).deposit(key == null ? null : unquoted(key), checked(amount)));
     }
 
-    @PostMapping("/transfers")
+    @PostMapping("/{id}/transfers")
     Booked transfer(
             @PathVariable String id,
             @RequestHeader(KEY) String key,

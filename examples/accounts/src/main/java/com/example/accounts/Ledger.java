@@ -14,6 +14,14 @@ final class Ledger {
     private final Map<String, Long> lastReceived = new HashMap<>();
     private long lastSent;
     private long balance;
+    private boolean opened;
+
+    /** Returns whether the account is new. */
+    boolean open() {
+        boolean isNew = !opened;
+        opened = true;
+        return isNew;
+    }
 
     long balance() {
         return balance;
@@ -41,15 +49,21 @@ final class Ledger {
         return outbox.stream().collect(Collectors.groupingBy(Payment::to));
     }
 
-    void confirm(List<Payment> payments) {
-        outbox.removeAll(payments);
+    void confirm(String to, long lastNumber) {
+        outbox.removeIf(payment -> payment.to().equals(to) && payment.number() <= lastNumber);
     }
 
-    /** A sender repeats its payments until they are confirmed, so the same one can arrive several times. */
-    void receive(String from, Payment payment) {
-        if (payment.number() > lastReceived.getOrDefault(from, 0L)) {
-            deposit(payment.amount());
-            lastReceived.put(from, payment.number());
+    long lastReceived(String from) {
+        return lastReceived.getOrDefault(from, 0L);
+    }
+
+    /** Returns whether the payment is new. A sender repeats its payments until they are confirmed. */
+    boolean receive(String from, Payment payment) {
+        if (payment.number() <= lastReceived(from)) {
+            return false;
         }
+        deposit(payment.amount());
+        lastReceived.put(from, payment.number());
+        return true;
     }
 }

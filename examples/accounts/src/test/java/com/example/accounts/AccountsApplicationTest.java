@@ -3,23 +3,37 @@ package com.example.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.DistributedSupervisor;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.ResponseEntity;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.client.RestClient;
 
 @DirtiesContext
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {"spring.datasource.url=jdbc:h2:mem:accounts", "distributed-supervisor.cluster.port=22900"})
+        properties = {
+            "accounts.passivate-after=1s",
+            "spring.datasource.url=jdbc:h2:mem:accounts",
+            "distributed-supervisor.cluster.port=22900"
+        })
 class AccountsApplicationTest {
 
     private final RestClient client;
 
-    AccountsApplicationTest(@LocalServerPort int port) {
+    private final DistributedSupervisor supervisor;
+    private final JdbcClient jdbc;
+
+    AccountsApplicationTest(
+            @LocalServerPort int port, @Autowired DistributedSupervisor supervisor, @Autowired JdbcClient jdbc) {
+        this.supervisor = supervisor;
+        this.jdbc = jdbc;
         client = RestClient.builder()
                 .baseUrl("http://127.0.0.1:" + port + "/accounts/")
                 .defaultStatusHandler(status -> true, (request, response) -> {})
@@ -44,6 +58,14 @@ class AccountsApplicationTest {
         await().untilAsserted(
                         () -> assertThat(client.get().uri("{id}", id).retrieve().body(Account.Statement.class))
                                 .isEqualTo(new Account.Statement(id, balance, 0)));
+        assertThat(bookingsOf(id).stream().mapToLong(Long::longValue).sum()).isEqualTo(balance);
+    }
+
+    private List<Long> bookingsOf(String id) {
+        return jdbc.sql("select amount from booking where account = ? order by id")
+                .param(id)
+                .query(Long.class)
+                .list();
     }
 
     @Test
@@ -55,6 +77,29 @@ class AccountsApplicationTest {
         }
         awaitBalance("ann", 70);
         awaitBalance("petty cash", 35);
+        assertThat(bookingsOf("ann")).containsExactly(0L, 100L, -30L);
+        assertThat(bookingsOf("petty cash")).containsExactly(0L, 5L, 30L);
+    }
+
+    @Test
+    void listIsSortedByBalanceAndWakesNoAccount() {
+        open("middle", 2_000);
+        open("rich", 3_000);
+        client.put().uri("empty").retrieve().toBodilessEntity();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> supervisor.localChildren().isEmpty());
+        long incarnation = supervisor.whereis("account:rich").orElseThrow().incarnation();
+
+        assertThat(client.get()
+                        .uri(builder -> builder.replacePath("/accounts").build())
+                        .retrieve()
+                        .body(Bookings.Balance[].class))
+                .startsWith(new Bookings.Balance("rich", 3_000), new Bookings.Balance("middle", 2_000))
+                .endsWith(new Bookings.Balance("empty", 0));
+
+        assertThat(supervisor.localChildren()).isEmpty();
+        assertThat(supervisor.whereis("account:rich").orElseThrow().incarnation())
+                .isEqualTo(incarnation);
     }
 
     @Test
@@ -85,8 +130,10 @@ class AccountsApplicationTest {
 
     @Test
     void paymentThatArrivesTwiceCountsOnce() {
-        Ledger ledger = new Ledger();
-        List.of("ann", "ann", "bob").forEach(from -> ledger.receive(from, new Account.Payment(1, "shop", 5)));
-        assertThat(ledger.balance()).isEqualTo(10);
+        open("kiosk", 1);
+        Account kiosk = supervisor.entity(Account.TYPE, "kiosk", Account.class);
+        List.of("ann", "ann", "bob").forEach(from -> kiosk.receive(from, List.of(new Account.Payment(1, "kiosk", 5))));
+        assertThat(kiosk.lastReceived("bob").join()).isEqualTo(1);
+        awaitBalance("kiosk", 11);
     }
 }

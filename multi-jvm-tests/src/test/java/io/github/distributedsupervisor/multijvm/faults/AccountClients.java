@@ -44,6 +44,7 @@ final class AccountClients {
     private final AtomicLongArray expected = new AtomicLongArray(ACCOUNTS);
     private final Map<Integer, Integer> statuses = new ConcurrentSkipListMap<>();
     private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger bookings = new AtomicInteger();
     private final List<String> replicas;
 
     private AccountClients(List<String> replicas) {
@@ -63,6 +64,7 @@ final class AccountClients {
             case "open" -> load(ACCOUNTS, this::open);
             case "transfer" -> load(number, i -> transfer());
             case "deposit" -> load(3_000, i -> depositWithoutRetry(number, i % ACCOUNTS));
+            case "bookings" -> "bookings=" + bookings;
             case "ping" -> "status=" + send(number, "GET", "nobody", null, 3).status();
             case "hosted" ->
                 ""
@@ -94,6 +96,7 @@ final class AccountClients {
         retry("PUT", "a" + account, null);
         retry("POST", "a" + account + "/deposits?amount=" + FIRST_DEPOSIT, "first");
         expected.set(account, FIRST_DEPOSIT);
+        bookings.addAndGet(2);
     }
 
     private void transfer() {
@@ -105,11 +108,13 @@ final class AccountClients {
         retry("POST", "a" + from + "/transfers?to=a" + to + "&amount=" + amount, "transfer-" + request);
         expected.addAndGet(from, -amount);
         expected.addAndGet(to, amount);
+        bookings.addAndGet(2);
     }
 
     private void depositWithoutRetry(int replica, int account) {
         send(replica, "POST", "a" + account + "/deposits?amount=1", null, 30);
         expected.incrementAndGet(account);
+        bookings.incrementAndGet();
     }
 
     private String audit() {
@@ -124,7 +129,13 @@ final class AccountClients {
             created += difference;
             wrong += difference == 0 ? 0 : 1;
         }
-        return "under_way=" + underWay + " created=" + created + " wrong_accounts=" + wrong;
+        int wrongInList = ACCOUNTS;
+        for (JsonNode listed : json.readTree(retry("GET", "/accounts", null))) {
+            int account = Integer.parseInt(listed.get("id").asString().substring(1));
+            wrongInList -= listed.get("balance").asLong() == expected.get(account) ? 1 : 0;
+        }
+        return "under_way=" + underWay + " created=" + created + " wrong_accounts=" + wrong + " wrong_in_list="
+                + wrongInList;
     }
 
     /** Gives up on a request sooner than the replica does, so that repetitions also meet calls that are still open. */

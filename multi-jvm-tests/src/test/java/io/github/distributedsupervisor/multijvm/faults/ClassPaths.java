@@ -15,10 +15,18 @@ final class ClassPaths {
     static final Path BEFORE_ROWS = Path.of("../.releases/2260b4f0");
     static final Path LAST_RELEASE = Path.of("../.releases/bf1dc271");
 
+    /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
+    private static final String JPA =
+            "(spring-boot-(data|hibernate|jpa)|spring-(aspects|data|orm)|aspectjweaver|hibernate|jakarta.persistence)-.*";
+
     private ClassPaths() {}
 
     static String ofTheBuild() {
         return join(entries());
+    }
+
+    static String withJpa() {
+        return join(allEntries());
     }
 
     static String withHazelcast(Path jar) {
@@ -32,8 +40,12 @@ final class ClassPaths {
                 entries().filter(each -> !each.matches(".*distributed-supervisor-(core|spring-boot-starter).*"))));
     }
 
-    /** Directories come last, because the JVM archives no classes that follow a directory. */
     private static Stream<String> entries() {
+        return allEntries().filter(each -> !new File(each).getName().matches(JPA));
+    }
+
+    /** Directories come last, because the JVM archives no classes that follow a directory. */
+    private static Stream<String> allEntries() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .sorted(Comparator.comparing(each -> new File(each).isDirectory()));
     }

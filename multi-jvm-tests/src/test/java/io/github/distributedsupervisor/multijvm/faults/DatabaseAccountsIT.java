@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
-/** Two replicas of {@code examples/accounts} on PostgreSQL. {@code -Daccounts.records=memory} tests the other mode. */
+/** Two replicas of {@code examples/accounts} on PostgreSQL. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DatabaseAccountsIT {
 
@@ -106,9 +106,11 @@ class DatabaseAccountsIT {
     }
 
     /** The second reading follows one without payments under way, so nothing changes during it. */
-    private void awaitAudit() throws IOException {
+    private void awaitAudit() throws IOException, InterruptedException {
         await().atMost(PATIENCE).until(() -> ask("audit 0"), line -> line.startsWith("under_way=0 "));
-        assertThat(ask("audit 0")).isEqualTo("under_way=0 created=0 wrong_accounts=0");
+        assertThat(ask("audit 0")).isEqualTo("under_way=0 created=0 wrong_accounts=0 wrong_in_list=0");
+        assertThat("bookings=" + database.number("select count(*) from booking"))
+                .isEqualTo(ask("bookings 0"));
     }
 
     private void awaitBoth() {
@@ -133,8 +135,6 @@ class DatabaseAccountsIT {
                         "--management.endpoints.web.exposure.include=supervisor",
                         "--distributed-supervisor.node-name=replica-" + replica,
                         "--distributed-supervisor.cluster.interface=auto",
-                        "--distributed-supervisor.cluster.records="
-                                + System.getProperty("accounts.records", "database"),
                         "--distributed-supervisor.cluster.lock-directory="
                                 + logs.resolve("locks-" + replica).toAbsolutePath())
                 .redirectOutput(logOf(replica))
@@ -149,7 +149,7 @@ class DatabaseAccountsIT {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                EXAMPLE + File.pathSeparator + ClassPaths.ofTheBuild()));
+                EXAMPLE + File.pathSeparator + ClassPaths.withJpa()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectError(logOf(node));
     }

@@ -75,6 +75,8 @@ class HundredThousandChildrenIT {
                             cluster,
                             port,
                             "--distributed-supervisor.backup-count=1",
+                            "--spring.autoconfigure.exclude=org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
+                            "--spring.data.jpa.repositories.enabled=false",
                             "--management.endpoints.web.exposure.include=supervisor",
                             "--server.port=0"));
         }

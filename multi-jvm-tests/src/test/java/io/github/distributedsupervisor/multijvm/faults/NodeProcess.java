@@ -96,7 +96,7 @@ public final class NodeProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                ClassPaths.ofTheBuild(),
                 application.getName(),
                 directory.resolve(name).toString()));
         command.addAll(List.of(more));
