@@ -18,12 +18,14 @@
   <!--
     ./mvnw -Pcompatibility -pl compatibility-tests -am -DskipUnitTests verify
     With -Dapplication.spring-boot=4.0.7 or 3.5.9, only the applications have that version; the starter is built as always.
-    The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command.
+    The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command. Those of transactional children
+    run only with that PostgreSQL, and need PgBouncer. One of them needs .ci/mariadb.
   -->
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <web.starter>spring-boot-starter-webmvc</web.starter>
   </properties>
 
   <dependencies>
@@ -61,6 +63,16 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>${web.starter}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -142,6 +154,7 @@
         <spring-boot.version>${application.spring-boot}</spring-boot.version>
         <!-- What Spring Boot 3.5 to 4.1 manage. -->
         <hazelcast.version>5.5.0</hazelcast.version>
+        <web.starter>spring-boot-starter-web</web.starter>
       </properties>
     </profile>
   </profiles>

@@ -45,6 +45,7 @@ final class Processes implements AfterEachCallback {
                 "-cp",
                 String.join(File.pathSeparator, classPath),
                 mainClass,
+                "--spring.main.web-application-type=none",
                 "--distributed-supervisor.cluster.name=" + cluster,
                 "--distributed-supervisor.cluster.port=" + port));
         command.addAll(List.of(arguments));

@@ -19,6 +19,7 @@ class Shop {
                 .properties(
                         "spring.datasource.url=" + (url != null ? url : "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1"),
                         "spring.datasource.username=postgres",
+                        "spring.main.web-application-type=none",
                         "spring.datasource.hikari.pool-name=shop",
                         "spring.jpa.hibernate.ddl-auto=update",
                         "distributed-supervisor.defaults=v0.4",

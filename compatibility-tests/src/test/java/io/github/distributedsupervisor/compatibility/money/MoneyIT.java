@@ -78,6 +78,7 @@ class MoneyIT {
                 .nodes(nodes)
                 .classes(Application.class)
                 .properties(
+                        "spring.main.web-application-type=none",
                         "distributed-supervisor.defaults=v0.4",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.records=database",

@@ -1,0 +1,6 @@
+package io.github.distributedsupervisor.compatibility.transactions;
+
+import java.util.UUID;
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface Bookings extends JpaRepository<Booking, UUID> {}
