@@ -73,8 +73,12 @@ final class RepeatableCall {
     Exception explain(Exception failure, @Nullable Reply reply, String child) {
         boolean fromChild = reply instanceof Reply.TooLarge
                 || (reply instanceof Reply.Failed failed && !Rejection.ignoresReceipts(failed));
-        if (loss == null || fromChild || failure instanceof ChildCallTimeoutException) {
+        if (loss == null || fromChild) {
             return failure;
+        }
+        if (failure instanceof ChildCallTimeoutException) {
+            return new ChildCallTimeoutException(
+                    failure.getMessage() + ". The call was repeated because of this: " + loss);
         }
         OutcomeUnknownException unknown = new OutcomeUnknownException(
                 "the answer of child '" + child + "' is lost (" + loss
