@@ -7,7 +7,9 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statements that the library adds to a transaction of the application. On PostgreSQL, all settings end with the
@@ -26,6 +28,12 @@ public final class RowInTransaction implements TurnStatements {
     /** Connections, conflicts, resources, shutdowns and locks, then H2's states for a lock and a closed database. */
     private static final Pattern PASSING = Pattern.compile("(08|40|53|57P|58).+|55P03|25P03|HYT00|900(07|67|98)|90121");
 
+    private static final Map<Integer, String> ISOLATIONS = Map.of(
+            Connection.TRANSACTION_READ_UNCOMMITTED, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED",
+            Connection.TRANSACTION_READ_COMMITTED, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED",
+            Connection.TRANSACTION_REPEATABLE_READ, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+            Connection.TRANSACTION_SERIALIZABLE, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+
     private final OwnedRowWrites writes;
     private final Statements statements;
     private final boolean postgres;
@@ -36,6 +44,12 @@ public final class RowInTransaction implements TurnStatements {
         this.statements = writes.statements();
         this.postgres = statements.dialect() == Dialect.POSTGRESQL;
         this.limits = postgres ? LIMITS.replace("#", Long.toString(lease.toMillis())) : "";
+    }
+
+    /** The driver of PostgreSQL would change the session, which a pooler then gives to somebody else. */
+    @Override
+    public @Nullable String isolating(int level) {
+        return postgres ? ISOLATIONS.get(level) : null;
     }
 
     /** Lets the server end the transaction of a paused host, so that its successor can change the same rows. */

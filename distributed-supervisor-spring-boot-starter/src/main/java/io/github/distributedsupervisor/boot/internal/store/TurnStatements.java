@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
 
 /** The statements that the library adds to the transaction of a turn. */
 public interface TurnStatements {
@@ -15,6 +16,11 @@ public interface TurnStatements {
             return true;
         }
     };
+
+    /** The statement that gives one transaction this isolation level; null if the driver may set it. */
+    default @Nullable String isolating(int level) {
+        return null;
+    }
 
     default void begin(Connection connection, int idleSeconds) throws SQLException {}
 

@@ -7,15 +7,18 @@ import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -41,6 +44,7 @@ public final class TurnTransaction implements Transaction {
     private final TurnStatements rows;
     private final TransactionStatus status;
     private final int limitSeconds;
+    private final @Nullable String isolating;
     private final long beganNanos = System.nanoTime();
     private final AfterTransaction afterwards = new AfterTransaction();
     private final boolean ofJob;
@@ -60,6 +64,10 @@ public final class TurnTransaction implements Transaction {
         this.ofJob = ofJob;
         this.rows = rows;
         this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
+        this.isolating = rows.isolating(definition.getIsolationLevel());
+        if (isolating != null) {
+            definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
+        }
         this.status = method.manager().spring().getTransaction(definition);
     }
 
@@ -69,6 +77,7 @@ public final class TurnTransaction implements Transaction {
         try {
             TransactionSynchronizationManager.registerSynchronization(transaction.new First());
             transaction.onConnection("begin", connection -> {
+                transaction.isolate(connection);
                 rows.begin(connection, transaction.limitSeconds);
                 return true;
             });
@@ -80,6 +89,17 @@ public final class TurnTransaction implements Transaction {
         transaction.afterwards.begin();
         AfterTransaction.always(outside.watchBeside(child, method.name()));
         return transaction;
+    }
+
+    /** Spring is told the level, because it may compare that of each method which joins. */
+    private void isolate(Connection connection) throws SQLException {
+        if (isolating != null) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(isolating);
+            }
+            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(
+                    method.attribute().getIsolationLevel());
+        }
     }
 
     static boolean isOfTurn(TransactionExecution transaction) {
@@ -202,10 +222,12 @@ public final class TurnTransaction implements Transaction {
                         || (each instanceof SQLException sql && RowInTransaction.isReadOnly(sql)));
     }
 
+    /** Hibernate checks the versions of optimistic locks as its last step before it sends the commit. */
     @Override
     public boolean wasRefused(Throwable failure) {
-        return SpringTransactions.causesOf(failure).stream()
-                .anyMatch(each -> each instanceof SQLException sql && RowInTransaction.isRefusal(sql));
+        return failure instanceof OptimisticLockingFailureException
+                || SpringTransactions.causesOf(failure).stream()
+                        .anyMatch(each -> each instanceof SQLException sql && RowInTransaction.isRefusal(sql));
     }
 
     @Override
