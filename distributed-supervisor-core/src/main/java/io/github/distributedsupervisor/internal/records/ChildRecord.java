@@ -393,12 +393,14 @@ public record ChildRecord(
     }
 
     /**
-     * This record of a transactional child after its host has given it up without a write. It keeps the id of its change,
-     * so that it counts only while the row has that change.
+     * This record of a transactional child after its host has given it up without a write. The id of its change follows
+     * from this one, so that it counts only while the row has that change. With the same id, the map would take it for a
+     * repetition of this change, and would not write it.
      */
     public ChildRecord letGo(long newRevision) {
+        UUID following = new UUID(~changeId.getMostSignificantBits(), changeId.getLeastSignificantBits());
         return change(phase == Phase.STOPPING ? phase : Phase.RELEASED, null, null, changedAt)
-                .numbered(newRevision, changeId, incarnation)
+                .numbered(newRevision, following, incarnation)
                 .transactional(true);
     }
 

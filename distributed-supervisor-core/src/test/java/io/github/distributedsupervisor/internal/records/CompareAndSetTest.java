@@ -66,6 +66,19 @@ class CompareAndSetTest {
     }
 
     @Test
+    void childIsLetGoAlthoughTheMapHasTheLastChangeOfItsHost() {
+        ChildRecord last = apply(null, TestRecords.created(1).running(2).transactional(true));
+
+        apply(last, last.letGo(last.revision() + 1));
+
+        assertThat(stored().phase()).isEqualTo(Phase.RELEASED);
+        assertThat(stored().host()).isNull();
+        assertThat(ChildRecord.same(stored(), last.letGo(stored().revision())))
+                .as("a taker derives the same record from the row")
+                .isTrue();
+    }
+
+    @Test
     void refusesChangeOfOlderRevision() {
         ChildRecord first = apply(null, TestRecords.created(1));
         ChildRecord second = apply(first, first.running(2));
