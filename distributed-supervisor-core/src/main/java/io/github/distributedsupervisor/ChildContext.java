@@ -195,6 +195,17 @@ public interface ChildContext {
     Checkpoint checkpoint();
 
     /**
+     * Identifies the {@linkplain DurableMessages durable message} that the child is handling. It is the same for each attempt,
+     * so another system can use it as an idempotency key.
+     *
+     * @return a UUID
+     * @throws IllegalStateException when the child is not handling such a message
+     */
+    default String messageId() {
+        throw new IllegalStateException("child '" + name() + "' is not handling a durable message");
+    }
+
+    /**
      * Stops this child normally after the current message. A {@linkplain Restart#PERMANENT permanent} child is then
      * restarted.
      */

@@ -340,6 +340,15 @@ public interface DistributedSupervisor extends AutoCloseable {
     }
 
     /**
+     * Sends messages that commit with a transaction, and take effect once.
+     *
+     * @return the sender
+     */
+    default DurableMessages messages() {
+        throw new UnsupportedOperationException("this supervisor has no durable messages");
+    }
+
+    /**
      * Like {@link #entity}, but calls only an {@linkplain ChildRef#existing existing} child.
      *
      * @param type the type of the child

@@ -8,10 +8,11 @@ import java.lang.annotation.Target;
 
 /**
  * The earlier names of a field, a record component or an enum constant in a message, argument, answer or state. A value
- * that was saved under one of them is read into this one.
+ * that was saved under one of them is read into this one. On a method, these are the names under which {@link
+ * DurableMessages} may still wait.
  */
 @Documented
-@Target(ElementType.FIELD)
+@Target({ElementType.FIELD, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface FormerName {
 

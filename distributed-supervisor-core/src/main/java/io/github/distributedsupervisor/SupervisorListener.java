@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor;
 
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import java.util.List;
@@ -143,4 +144,11 @@ public interface SupervisorListener {
      * @param role the new role
      */
     default void roleChanged(NodeRole role) {}
+
+    /**
+     * A durable message has become a dead letter, or was refused. Called on one node.
+     *
+     * @param message the message and the cause
+     */
+    default void messageSetAside(FailedMessage message) {}
 }

@@ -294,4 +294,13 @@ public interface SupervisorOperations {
     default Map<String, OpenStreams> streams() {
         return Map.of();
     }
+
+    /**
+     * The backlog and the failures of durable messages.
+     *
+     * @return the operations on them
+     */
+    default MessageOperations messages() {
+        return MessageOperations.NONE;
+    }
 }

@@ -42,6 +42,15 @@ public interface ChildFactory {
     }
 
     /**
+     * The class of all children of this type, by which a sender checks a durable message.
+     *
+     * @return by default empty, for unknown
+     */
+    default Optional<Class<?>> childClass() {
+        return Optional.empty();
+    }
+
+    /**
      * Called on the thread of a child right before {@link Child#onStart}. An exception counts as a failed start.
      *
      * @param child a child that this factory created

@@ -30,6 +30,7 @@ final class WaitsAndQueues {
             "NodeRuntime",
             "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
             // timeout
+            "TransactionQueue", // a permit for the transaction after a method: 2 s
             "TransactionalCommits", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
@@ -65,6 +66,8 @@ final class WaitsAndQueues {
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
+            "MessageInbox", // one batch: 50 small messages, or a large one
+            "MessageHints", // the names of one page of receivers
             "Permits", // one entry for each instance whose transaction waits
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -190,6 +191,30 @@ public final class ChildProbe<C extends Child> {
      */
     public void advance(Duration duration) {
         life().advance(duration);
+    }
+
+    /**
+     * The durable messages that a transactional child has sent through {@code context.supervisor().messages()}. Those of
+     * a turn that was rolled back are not among them.
+     *
+     * @return the messages, oldest first
+     */
+    public List<SentMessage> sentMessages() {
+        return life().messages.sent();
+    }
+
+    /**
+     * Returns a proxy whose methods send durable messages to a transactional child. Each is tried at once. One that fails
+     * is repeated when you let time pass.
+     *
+     * @param api an interface of the child
+     * @param <T> the interface
+     * @return the proxy
+     */
+    public <T> T messages(Class<T> api) {
+        ProbedLife receiver = life();
+        receiver.requireTransactional();
+        return receiver.messages.to(receiver.name(), api, receiver::deliverMessages);
     }
 
     /**

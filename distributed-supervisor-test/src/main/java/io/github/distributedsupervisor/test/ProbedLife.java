@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.CallNumber;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildThreads;
 import io.github.distributedsupervisor.internal.child.Crash;
@@ -85,6 +86,9 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     private static final Duration NEVER = Duration.ofDays(36_500);
     private static final long LONGEST_SETBACK_MILLIS = 1_000;
 
+    /** Ends the deliveries to a child that always meets a conflict. */
+    private static final int MOST_HINTS = 100;
+
     private final ChildSpec spec;
     private final ChildFactory factory;
     private final HandTime time = new HandTime();
@@ -93,7 +97,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     private final CallRules calls;
     private final ChildHost host;
     final Streams streams;
-    private final Transactions transactions = new MemoryTransactions(new TransactionsWithoutSql(), this);
+    private final Transactions transactions;
+    final ProbedMessages messages;
     private final CommitFaults faults = new CommitFaults();
     /** Null unless the child is transactional. */
     private final @Nullable ProbedRepeats repeats;
@@ -118,6 +123,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec, defaults);
         this.streams = ProbedStreams.of(codec, thread, time);
+        this.messages = new ProbedMessages(codec, time);
+        this.transactions = new MemoryTransactions(new TransactionsWithoutSql(), this, messages.table);
         ProcessServices services = new ProcessServices(
                 thread,
                 time.timer(),
@@ -125,8 +132,10 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
                 SizeLimits.NONE,
                 time,
                 () -> {
-                    throw new IllegalStateException("a child that is tested alone has no supervisor; give it what it"
-                            + " needs of one by its constructor, or use @SupervisorClusterTest");
+                    if (repeats == null) {
+                        throw new IllegalStateException(ProbedMessages.NO_SUPERVISOR);
+                    }
+                    return messages.supervisor();
                 },
                 () -> NODE,
                 name -> new ProbedRef(this),
@@ -263,12 +272,28 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         return faults.applyTo(name(), begun);
     }
 
-    void planFault(CommitFaults.Fault fault) {
+    void requireTransactional() {
         if (!record.transactional()) {
             throw new IllegalStateException(
                     "child '" + name() + "' has no commits, because it is not @Durable(transactional = true)");
         }
+    }
+
+    void planFault(CommitFaults.Fault fault) {
+        requireTransactional();
         faults.add(name(), fault);
+    }
+
+    /** Hints the child until it has no durable message that it may try now. */
+    void deliverMessages() {
+        for (int hints = 0; hints < MOST_HINTS && takesMessages() && messages.anyDue(); hints++) {
+            transmit(
+                    Envelope.Kind.INVOKE,
+                    new Object[] {MessageContent.HINT},
+                    Map.of(MessageContent.HINT, ""),
+                    reply -> {});
+            awaitRestart();
+        }
     }
 
     @Override
@@ -451,6 +476,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         thread.runAll();
         time.pass(duration, thread::runAll);
         repeatMessages();
+        deliverMessages();
         host.stops().passivateIdle();
         thread.runAll();
         if (record.expiresAt() <= time.epochMillis()) {

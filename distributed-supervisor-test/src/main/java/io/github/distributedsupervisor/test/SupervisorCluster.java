@@ -3,6 +3,10 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.transactions.DelayedMessages;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
 import io.github.distributedsupervisor.test.internal.network.LoopbackNetwork;
 import io.github.distributedsupervisor.test.internal.node.NodeLauncher;
@@ -375,6 +379,43 @@ public final class SupervisorCluster implements AutoCloseable {
             }
         }
         return null;
+    }
+
+    /**
+     * Waits until no {@linkplain io.github.distributedsupervisor.DurableMessages durable message} is due, including those
+     * that the receivers send meanwhile. Delayed and refused ones do not count.
+     *
+     * @throws AssertionError when one is a dead letter, or still waits after the cluster's timeout. It names the cause
+     */
+    public void awaitMessages() {
+        Waiting.until(patience, () -> {
+            MessageOperations messages = supervisor().operations().messages();
+            MessageBacklog backlog;
+            try {
+                backlog = messages.backlog();
+            } catch (SupervisorException e) {
+                return e.getMessage();
+            }
+            if (backlog.deadLetters() > 0) {
+                throw new AssertionError("a durable message is a dead letter: " + messages.failed(1));
+            }
+            return backlog.due() == 0
+                    ? ""
+                    : backlog.due() + " durable messages are due; these have failed: " + messages.failed(3);
+        });
+    }
+
+    /**
+     * Ends the delay of each durable message that would be due within some time, and {@linkplain #awaitMessages waits} for
+     * its delivery. No clock changes.
+     *
+     * @param time from now on
+     */
+    public void deliverMessagesDueWithin(Duration time) {
+        if (supervisor().operations().messages() instanceof DelayedMessages delayed) {
+            delayed.releaseWithin(time);
+        }
+        awaitMessages();
     }
 
     /**

@@ -2,16 +2,21 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.Cancellable;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;
 import io.github.distributedsupervisor.spi.LaterAnswer;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +106,46 @@ public final class ChildMethods {
         return call instanceof Object[] parts && parts.length > 0 && parts[0] instanceof String signature
                 ? methods.get(signature)
                 : null;
+    }
+
+    /**
+     * The method for a message that an earlier version may have sent. It or the classes of its parameters may have been
+     * renamed since. Null unless exactly one method fits.
+     *
+     * @param implementation the class behind the child, which may have the annotation
+     */
+    public @Nullable Method findStored(String signature, @Nullable Object[] arguments, Class<?> implementation) {
+        Method same = methods.get(signature);
+        if (same != null) {
+            return same;
+        }
+        String name = signature.substring(0, Math.max(0, signature.indexOf('(')));
+        List<Method> fitting = methods.values().stream()
+                .filter(method -> method.getName().equals(name) || hadName(method, name, implementation))
+                .filter(method -> takes(method, arguments))
+                .toList();
+        return fitting.size() == 1 ? fitting.get(0) : null;
+    }
+
+    private static boolean hadName(Method method, String name, Class<?> implementation) {
+        return Stream.concat(
+                        Stream.of(method),
+                        Stream.of(implementation.getMethods())
+                                .filter(each -> signatureOf(each).equals(signatureOf(method))))
+                .map(each -> each.getAnnotation(FormerName.class))
+                .anyMatch(former -> former != null && List.of(former.value()).contains(name));
+    }
+
+    private static boolean takes(Method method, @Nullable Object[] arguments) {
+        Class<?>[] types = method.getParameterTypes();
+        return types.length == arguments.length
+                && IntStream.range(0, types.length)
+                        .allMatch(i -> arguments[i] == null
+                                ? !types[i].isPrimitive()
+                                : MethodType.methodType(types[i])
+                                        .wrap()
+                                        .returnType()
+                                        .isInstance(arguments[i]));
     }
 
     /** A method of {@link Child}. */

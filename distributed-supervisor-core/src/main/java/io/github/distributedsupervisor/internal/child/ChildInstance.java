@@ -9,11 +9,13 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -48,6 +50,9 @@ final class ChildInstance {
     private final ProcessContext context;
     private volatile boolean needsCapture;
 
+    /** Whether it has got a message or a run. */
+    private boolean used;
+
     /** See {@link RunningChild#answerOfStart}. */
     volatile Reply.@Nullable Failed answerOfStart;
 
@@ -80,6 +85,7 @@ final class ChildInstance {
                 turns.commitBy(transactional != null ? transactional : new CommitPolicy.Durable(parts.owner()));
             }
             state.continueFrom(saved);
+
             attach();
             if (transactional == null) {
                 child.get().onStart(context);
@@ -153,10 +159,50 @@ final class ChildInstance {
     }
 
     void handle(Delivery delivery) {
-        turns.take(messages.workFor(delivery));
+        MessageInbox inbox = turns.inbox();
+        if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
+            inbox.hinted(delivery);
+        } else {
+            used = true;
+            turns.take(messages.workFor(delivery));
+        }
+    }
+
+    /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */
+    boolean receive() {
+        MessageInbox inbox = turns.inbox();
+        StoredMessage next = inbox == null ? null : inbox.next();
+        if (inbox == null || next == null) {
+            return inbox != null && inbox.wasCreatedForNothing() && endIfUnused();
+        }
+        used = true;
+        MessageDelivery delivery = new MessageDelivery(parts, crashes, inbox, next);
+        context.receives(delivery);
+        turns.take(delivery);
+        context.receives(null);
+        return true;
+    }
+
+    /** Two nodes may have found the same message, and the second has created its receiver again after that had ended with it. */
+    private boolean endIfUnused() {
+        boolean unused = !used
+                && parts.owner().owner().isFirst(parts.name(), parts.owner().incarnation())
+                && !parts.mailbox().hasNext();
+        used = true;
+        if (unused) {
+            turns.take(Work.of(context::terminate));
+        }
+        return unused;
+    }
+
+    /** Can be called on any thread. */
+    boolean hasDurableMessages() {
+        MessageInbox inbox = turns.inbox();
+        return inbox != null && inbox.isActive();
     }
 
     Work workFor(RunningChild.DueRun run) {
+        used = true;
         return runs.workFor(run);
     }
 
@@ -215,6 +261,10 @@ final class ChildInstance {
         child.quiesce();
         reminders.take(); // they belong to a state that is not saved
         context.afterLastTurn();
+        MessageInbox inbox = turns.inbox();
+        if (inbox != null) {
+            inbox.stop();
+        }
         if (callOnStop) {
             child.callOnStop(reason);
         }

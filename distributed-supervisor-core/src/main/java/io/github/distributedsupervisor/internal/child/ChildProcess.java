@@ -210,7 +210,10 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     /** Returns false when there is none. */
     private boolean takeTurn() {
         thread.countStep();
-        boolean messageFirst = turns.resumeMessage();
+        if (turns.waiting() == Turns.Waiting.DURABLE_MESSAGE && instance.receive()) {
+            return true;
+        }
+        boolean messageFirst = turns.waiting() == Turns.Waiting.MESSAGE && mailbox.hasNext();
         if (!messageFirst && timers.anyDue()) {
             Work due = timers.takeNext();
             if (due != null) {
@@ -218,7 +221,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             }
             return true;
         }
-        if (!messageFirst && instance.background.runNext(false)) {
+        if (!messageFirst && (instance.background.runNext(false) || instance.receive())) {
             return true;
         }
         Delivery delivery = turns.holdTooMuch() ? null : mailbox.poll();
@@ -249,6 +252,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
                         ? instance.background.hasNext(holdsOtherWork())
                         : (mailbox.hasNext() && !turns.holdTooMuch())
                                 || timers.anyDue()
+                                || instance.hasDurableMessages()
                                 || instance.background.hasNext(false));
         if (!waiting && thread.orders().isEmpty()) {
             return false; // without asking for the permit, which reads two clocks
@@ -593,6 +597,6 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean hasTimers() {
-        return timers.anyActive() || instance.background.isActive();
+        return timers.anyActive() || instance.hasDurableMessages() || instance.background.isActive();
     }
 }

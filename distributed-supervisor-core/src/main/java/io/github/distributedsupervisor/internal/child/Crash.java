@@ -21,7 +21,9 @@ public enum Crash {
     /** An answer has rolled a transaction back, and the instance may have changed. It does not count. */
     ROLLED_BACK,
     /** A conflict or an outage has ended a turn of a transactional child. It does not count, but the next start is delayed. */
-    SETBACK;
+    SETBACK,
+    /** The method of a durable message has crashed. It does not count, because the message has only so many attempts. */
+    OF_MESSAGE;
 
     /** Whether it counts towards a quarantine. */
     public boolean counts() {
@@ -32,6 +34,9 @@ public enum Crash {
     public String advice(Throwable failure) {
         if (this == PUT_OFF) {
             return ", because a method threw RetryLaterException after it had changed the state or a reminder, or called terminate(). It continues with its state from before this call. Throw that exception before the method changes anything";
+        }
+        if (this == OF_MESSAGE) {
+            return " in a durable message, which is repeated until it has used up its attempts";
         }
         if (this != PLAIN) {
             return ", because a commit has failed"

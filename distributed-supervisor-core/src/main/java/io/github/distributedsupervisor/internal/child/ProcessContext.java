@@ -40,6 +40,8 @@ final class ProcessContext implements ChildContext {
     /** Whether the instance has taken its last turn. On the child's thread. */
     private boolean stopping;
 
+    private @Nullable MessageDelivery received;
+
     ProcessContext(
             InstanceParts parts,
             ChildTimers timers,
@@ -59,6 +61,16 @@ final class ProcessContext implements ChildContext {
     /** No commit follows, so what {@code onStop} does to the reminders is saved at once. */
     void afterLastTurn() {
         stopping = true;
+    }
+
+    void receives(@Nullable MessageDelivery delivery) {
+        received = delivery;
+    }
+
+    @Override
+    public String messageId() {
+        requireOwnThread("messageId");
+        return received == null ? ChildContext.super.messageId() : received.key();
     }
 
     private boolean hasNewDefaults() {

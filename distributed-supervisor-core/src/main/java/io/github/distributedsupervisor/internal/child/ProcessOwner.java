@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -62,4 +63,12 @@ public interface ProcessOwner {
     /** Why no transaction could commit now; null when it may. */
     @Nullable
     String outage();
+
+    /** The row of a durable message has got this failure. */
+    default void messageFailed(FailedMessage message) {}
+
+    /** Whether the child has had no instance before this one. Any thread. */
+    default boolean isFirst(String name, long incarnation) {
+        return false;
+    }
 }

@@ -27,6 +27,11 @@ public final class ReflectiveChildFactory implements ChildFactory {
     }
 
     @Override
+    public Optional<Class<?>> childClass() {
+        return Optional.of(type);
+    }
+
+    @Override
     public Optional<Duration> passivateAfter() {
         return annotated("passivateAfter", SupervisedChild::passivateAfter);
     }

@@ -2,7 +2,12 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a transactional child wait without a thread: for its earlier saves, and then for its share of the connections.
@@ -10,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionQueue {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionQueue.class);
     private static final long PAUSE_MILLIS = 500;
+    private static final long FINISH_MILLIS = 2_000;
 
     private final InstanceParts parts;
     private volatile boolean waits;
@@ -46,6 +53,30 @@ final class TransactionQueue {
             waits = true;
         }
         return !waits;
+    }
+
+    /**
+     * Waits on this thread, because the method has run. It goes on without a permit after a while: those that have one may
+     * wait for this thread.
+     */
+    void awaitToFinish(Permits needed) {
+        CompletableFuture<Boolean> granted = new CompletableFuture<>();
+        Runnable grant = () -> {
+            if (!granted.complete(true)) {
+                needed.release();
+            }
+        };
+        try {
+            if (needed.acquireToFinish(grant)) {
+                granted.complete(true);
+            }
+            granted.get(FINISH_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("child '{}' commits without a permit", parts.name(), e);
+        }
+        held = granted.complete(false) ? null : needed;
     }
 
     /** Keeps a message that was put back from being tried again at once. */

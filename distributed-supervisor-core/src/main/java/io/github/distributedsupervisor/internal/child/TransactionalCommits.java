@@ -8,13 +8,17 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.internal.transactions.Transactions.Boundary;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +43,9 @@ final class TransactionalCommits implements CommitPolicy {
 
     final TransactionQueue queue;
 
+    /** Null when the database has no durable messages. */
+    final @Nullable MessageInbox inbox;
+
     private final InstanceParts parts;
     private final InstanceState state;
     private final Transactions transactions;
@@ -50,6 +57,10 @@ final class TransactionalCommits implements CommitPolicy {
     private @Nullable Boundary boundary;
     private @Nullable Transaction transaction;
     private byte @Nullable [] stateBefore;
+    private @Nullable StoredMessage received;
+
+    /** Inserts the durable messages that were sent without a transaction. They stay while their turn is open. */
+    private final List<Runnable> outgoing = new ArrayList<>(0);
 
     /** Throws an exception when the child may not start. */
     TransactionalCommits(InstanceParts parts, InstanceState state) {
@@ -63,6 +74,8 @@ final class TransactionalCommits implements CommitPolicy {
         this.transactions = parts.owner().owner().transactions();
         this.saves = new CommitPolicy.Durable(parts.owner());
         this.queue = new TransactionQueue(parts);
+        MessageTable messages = transactions.messages();
+        this.inbox = messages == null ? null : new MessageInbox(parts, messages);
         transactions.check(parts.child().get(), type);
     }
 
@@ -77,9 +90,12 @@ final class TransactionalCommits implements CommitPolicy {
 
     /** Begins the transaction of the turn, if it has one. Returns null unless that has failed. */
     @Nullable
-    Setback begin(@Nullable Method method) {
+    Setback begin(Work work) {
+        received = work.durableMessage();
+        CurrentChild.collect(outgoing);
         if (boundary == null) {
-            watch(method);
+            stateBefore = received == null ? null : state.lastOrCurrent();
+            watch(work.method());
             return null;
         }
         String outage = parts.owner().owner().outage();
@@ -107,6 +123,11 @@ final class TransactionalCommits implements CommitPolicy {
         return transaction != null;
     }
 
+    /** Whether the turn has a transaction, or needs a short one after its method for its durable messages. */
+    boolean endsInTransaction() {
+        return transaction != null || received != null || !outgoing.isEmpty();
+    }
+
     // ---- after the method
 
     /** Null when the child itself is the cause of this exception. */
@@ -122,7 +143,8 @@ final class TransactionalCommits implements CommitPolicy {
                 || cause == Transactions.Cause.DATABASE
                 || (cause == Transactions.Cause.CONTENTION && isCrash)
                 || (transaction != null && transaction.meetsSetback(failure))
-                || (transaction != null && parts.ending().wasInterrupted()); // a stop can cause any exception
+                || ((transaction != null || received != null)
+                        && parts.ending().wasInterrupted()); // a stop can cause any exception
         if (!noFault || failure instanceof Error) {
             return null;
         }
@@ -137,16 +159,20 @@ final class TransactionalCommits implements CommitPolicy {
         return setback;
     }
 
-    /** A turn that is going to be repeated never commits, whatever the rules of its method say. */
+    /** A turn that may be repeated never commits, whatever the rules of its method say. */
     boolean mayCommit(@Nullable Throwable failure) {
         return !parts.ending().crashed()
                 && !(failure instanceof RetryLaterException || failure instanceof InterruptedException)
-                && !Objects.requireNonNull(transaction).mustRollBack(failure);
+                && (received == null || failure == null)
+                && (transaction == null || !transaction.mustRollBack(failure));
     }
 
     void rollBack() {
+        outgoing.clear();
         CurrentChild.set(InTransaction.ENDED);
-        Objects.requireNonNull(transaction).rollBack();
+        if (transaction != null) {
+            transaction.rollBack();
+        }
         CurrentChild.set(InTransaction.NO);
     }
 
@@ -167,8 +193,9 @@ final class TransactionalCommits implements CommitPolicy {
      * Throws an exception unless that has certainly succeeded. The result completes when answers may leave.
      */
     CompletableFuture<Checkpoint> commitTransaction(Supplier<ChildChange> collect) {
-        Commit commit = new Commit(Objects.requireNonNull(transaction), collect);
+        Commit commit = new Commit(transaction != null ? transaction : beginAfterMethod(), collect);
         try {
+            insertOutgoing(commit.open);
             commit.open.commit(commit);
         } catch (RuntimeException | Error e) {
             if (commit.isFailure(e)) {
@@ -180,6 +207,28 @@ final class TransactionalCommits implements CommitPolicy {
         return saves.last();
     }
 
+    private void insertOutgoing(Transaction open) {
+        try {
+            outgoing.forEach(Runnable::run);
+        } catch (RuntimeException e) {
+            open.rollBack();
+            throw e;
+        } finally {
+            outgoing.clear();
+        }
+    }
+
+    private Transaction beginAfterMethod() {
+        try {
+            Boundary after = transactions.afterMethod();
+            queue.awaitToFinish(after.permits());
+            transaction = parts.child().maker.watch(after.begin(parts.name()));
+            return transaction;
+        } catch (RuntimeException e) {
+            throw new NotCommittedException("it cannot begin a transaction: " + LogText.explain(e), e);
+        }
+    }
+
     /** Leaves a turn, or {@code onStart}. */
     void end() {
         if (endOfWatch != null) {
@@ -188,6 +237,8 @@ final class TransactionalCommits implements CommitPolicy {
         }
         boundary = null;
         transaction = null;
+        received = null;
+        CurrentChild.collect(null);
         stateBefore = null;
         queue.release();
     }
@@ -216,6 +267,9 @@ final class TransactionalCommits implements CommitPolicy {
 
         @Override
         public void writeRow() {
+            if (received != null && !open.delete(received)) {
+                throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
+            }
             change = collect.get();
             record = hold();
             stage = record.write(change, open) ? Stage.WRITTEN : Stage.REPLACED;

@@ -48,13 +48,20 @@ final class Turns {
     private @Nullable Work asker;
 
     private boolean openTurnsAreLimited;
-    private boolean messageWasPutBack;
+    private Waiting waiting = Waiting.NOTHING;
 
     /** The commit of the termination, for which the last answers wait; null until one does. */
     private @Nullable CompletableFuture<Checkpoint> termination;
 
     /** The last commit that has changed reminders, or ended a run. */
     private CompletableFuture<Checkpoint> lastWithRuns = CommitPolicy.NOTHING_TO_SAVE;
+
+    /** The kind of work that waits for its transaction. A timer must not come first, or it would lose its place. */
+    enum Waiting {
+        NOTHING,
+        MESSAGE,
+        DURABLE_MESSAGE
+    }
 
     Turns(InstanceParts parts, InstanceState state, Reminders reminders) {
         this.child = parts.child();
@@ -80,10 +87,12 @@ final class Turns {
         TransactionalCommits commits = transactional;
         if (commits != null && !commits.mayBegin(work.method())) {
             work.putBack();
-            messageWasPutBack = work.delivery() != null;
+            waiting = work.durableMessage() != null
+                    ? Waiting.DURABLE_MESSAGE
+                    : work.delivery() != null ? Waiting.MESSAGE : Waiting.NOTHING;
             return;
         }
-        messageWasPutBack = false;
+        waiting = Waiting.NOTHING;
         CurrentChild current = enter(work);
         try {
             switch (work.admit()) {
@@ -117,8 +126,11 @@ final class Turns {
             result = work.run();
             if (result instanceof CompletionStage<?> stage) {
                 CompletableFuture<?> future = stage.toCompletableFuture();
-                if (!future.isDone()) {
-                    requireNoTransaction("return an answer that is completed later");
+                TransactionalCommits commits = transactional;
+                if (!future.isDone() && commits != null && commits.hasTransaction()) {
+                    throw new IllegalStateException(
+                            "child '" + child.name + "' has returned an answer that is completed later,"
+                                    + " but the transaction of its method ends now");
                 }
                 keepOpen(work, future);
                 return;
@@ -141,7 +153,7 @@ final class Turns {
             failed(work, failure);
         }
         TransactionalCommits commits = transactional;
-        if (commits != null && commits.hasTransaction()) {
+        if (commits != null && !anyOpen && commits.endsInTransaction()) {
             finishTransaction(work, failure, commits);
         } else {
             finish(work);
@@ -209,7 +221,7 @@ final class Turns {
 
     /** Returns whether the work may run. */
     private boolean begin(Work work, TransactionalCommits commits) {
-        Setback setback = commits.begin(work.method());
+        Setback setback = commits.begin(work);
         if (setback != null) {
             if (work.notBegun(setback)) {
                 commits.queue.pause();
@@ -271,19 +283,18 @@ final class Turns {
             work.takenBack(crash);
             return;
         }
+        work.rolledBack();
         if (changedBy != null) {
             ending.crash(changedBy, Crash.ROLLED_BACK);
         }
         release(work, commit(commits.receiptsAlone().then(reminders.takeEndOfRun())));
     }
 
-    /** Throws an exception for something that a rollback could not take back. */
-    void requireNoTransaction(String what) {
+    /** Null unless the child can receive durable messages. Can be called on any thread. */
+    @Nullable
+    MessageInbox inbox() {
         TransactionalCommits commits = transactional;
-        if (commits != null && commits.hasTransaction()) {
-            throw new IllegalStateException("child '" + child.name + "' must not " + what
-                    + " from a method with @Transactional, whose turn commits as a whole when the method ends");
-        }
+        return commits == null ? null : commits.inbox;
     }
 
     /** Whether the next turn waits for a save or for a connection. Can be called on any thread. */
@@ -292,9 +303,8 @@ final class Turns {
         return commits != null && commits.queue.waits();
     }
 
-    /** Whether a message has waited for its transaction. A timer must not come first, or it would lose its place. */
-    boolean resumeMessage() {
-        return messageWasPutBack && mailbox.hasNext();
+    Waiting waiting() {
+        return waiting;
     }
 
     /** From when it is known that the child may start as such. Can be called on any thread. */
@@ -314,7 +324,12 @@ final class Turns {
 
     /** Commits the state and all else that the child has changed so far. */
     CompletableFuture<Checkpoint> checkpoint() {
-        requireNoTransaction("call checkpoint()");
+        TransactionalCommits commits = transactional;
+        if (commits != null && commits.endsInTransaction()) {
+            throw new IllegalStateException(
+                    "child '" + child.name + "' must not call checkpoint() from a method that has"
+                            + " @Transactional or a durable message. Its turn commits as a whole when the method ends");
+        }
         return commit(collect(true));
     }
 
@@ -408,6 +423,10 @@ final class Turns {
         close(work);
         boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
         conclude(work, result, failure != null && wrapped ? failure.getCause() : failure);
+        TransactionalCommits commits = transactional;
+        if (commits != null) {
+            commits.end();
+        }
     }
 
     private void close(Work work) {

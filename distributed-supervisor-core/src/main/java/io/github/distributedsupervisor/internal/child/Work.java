@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,11 @@ interface Work {
 
     /** The message behind this work; null for other work. */
     default @Nullable Delivery delivery() {
+        return null;
+    }
+
+    /** The durable message whose row goes with the commit; null for other work. */
+    default @Nullable StoredMessage durableMessage() {
         return null;
     }
 
@@ -50,6 +56,9 @@ interface Work {
 
     /** Called instead of {@link #threw} when a conflict or an outage has taken the turn back. */
     default void setBack(Setback setback) {}
+
+    /** Its transaction was rolled back without a crash. */
+    default void rolledBack() {}
 
     /** Called instead of {@link #run} when its transaction could not begin. Returns whether it was put back. */
     default boolean notBegun(Setback setback) {

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.declarations.DeclarationReplies;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.history.FlightRecorder;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -30,6 +31,7 @@ import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.LossForecast;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.OpenStreams;
@@ -90,6 +92,12 @@ final class DefaultOperations implements SupervisorOperations {
     public NodeReport local() {
         return parts.queries()
                 .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
+    }
+
+    @Override
+    public MessageOperations messages() {
+        MessageSender.Parts messages = parts.messages();
+        return messages == null ? MessageOperations.NONE : new DefaultMessages(messages);
     }
 
     // ---- questions

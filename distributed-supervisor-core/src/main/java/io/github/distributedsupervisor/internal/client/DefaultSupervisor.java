@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.CallCycleException;
@@ -28,6 +29,7 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
@@ -86,7 +88,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             IntSupplier unconvertedRecords,
             Messenger messenger,
             Channels channels,
-
+            MessageSender.@Nullable Parts messages,
             EventDispatcher events,
 
             @Nullable FlightRecorder recorder,
@@ -130,6 +132,16 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public DurableMessages messages() {
+        MessageSender.Parts messages = parts.messages();
+        if (messages == null) {
+            throw new IllegalStateException("durable messages need distributed-supervisor.cluster.type=database and"
+                    + " distributed-supervisor.cluster.records=database, on PostgreSQL or H2");
+        }
+        return new MessageSender(messages, Duration.ZERO);
     }
 
     @Override

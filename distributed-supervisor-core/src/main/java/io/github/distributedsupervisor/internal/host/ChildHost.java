@@ -29,6 +29,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ public class ChildHost implements ProcessOwner {
     private final ChildStops stops;
     private final StuckChildren stuck = new StuckChildren();
     private final LimitedWarnings setbacks;
+    private final LimitedWarnings failedMessages;
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
 
@@ -72,6 +74,7 @@ public class ChildHost implements ProcessOwner {
         this.records = parts.records();
         this.children = new HostedChildren(new ChildCatalog(parts.node(), records::sleeping));
         this.time = parts.time();
+        this.failedMessages = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.setbacks = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());
@@ -367,6 +370,31 @@ public class ChildHost implements ProcessOwner {
     @Override
     public void setBack(RunningChild process, String why) {
         setbacks.warn("child '" + process.name() + "' " + why);
+    }
+
+    @Override
+    public boolean isFirst(String name, long incarnation) {
+        HostedChild child = find(name);
+        return child != null && child.firstIncarnation == incarnation;
+    }
+
+    /** Also for a message that has not reached its receiver. Any thread. */
+    @Override
+    public void messageFailed(FailedMessage message) {
+        String text =
+                "message " + message.id() + " to child '" + message.receiver() + "', for " + message.method() + ", ";
+        failedMessages.warn(text
+                + switch (message.status()) {
+                    case RETRYING -> "is going to be repeated, and holds back the later ones: ";
+                    case DEAD_LETTER ->
+                        "has failed " + message.attempts()
+                                + " times. It holds back the later ones until an operator repeats or discards it: ";
+                    case REFUSED -> "is refused and set aside: ";
+                }
+                + message.cause());
+        if (message.status() != FailedMessage.Status.RETRYING) {
+            parts.events().dispatch(listener -> listener.messageSetAside(message));
+        }
     }
 
     @Override

@@ -117,6 +117,11 @@ public final class ChildTypes {
         return urgent.contains(type);
     }
 
+    /** See {@link ChildFactory#childClass}. */
+    public Optional<Class<?>> classOf(String type) {
+        return Optional.ofNullable(factories.get(type)).flatMap(ChildFactory::childClass);
+    }
+
     public boolean knows(String type) {
         return factories.containsKey(type);
     }

@@ -47,6 +47,9 @@ public final class HostedChild {
     volatile long touchedMillis;
     private volatile int partition = -1;
     private StartReason startReason;
+
+    /** The incarnation with which the child was created here; 0 if it has existed before. */
+    final long firstIncarnation;
     /** When it began to handle messages; {@link #NOT_OPEN} when it does not. */
     private long openedAtMillis = NOT_OPEN;
     /** The final record of a child that leaves. Saved directly in the store if the grid ends before it is written. */
@@ -78,6 +81,7 @@ public final class HostedChild {
         this.name = writer.record().name();
         this.writer = writer;
         this.startReason = startReason;
+        this.firstIncarnation = startReason == StartReason.FIRST ? process.incarnation() : 0;
         this.mailbox = mailbox;
         runAs(process);
     }

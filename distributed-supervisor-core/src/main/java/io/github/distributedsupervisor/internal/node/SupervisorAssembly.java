@@ -67,6 +67,8 @@ import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
+import io.github.distributedsupervisor.internal.messaging.MessageHints;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
@@ -190,12 +192,13 @@ public final class SupervisorAssembly {
         Late<NodeRuntime> runtime = new Late<>();
         Late<DefaultSupervisor> supervisor = new Late<>();
         Late<Channels> channels = new Late<>();
+        Late<Optional<MessageHints>> hints = new Late<>();
         AtomicBoolean closed = new AtomicBoolean();
 
         // the records, and the view of the cluster
         FlightRecorder recorder = recorder(plan, node, time, threads, links);
         List<SupervisorListener> listeners = new ArrayList<>(plan.listeners());
-        List<MemberListener> memberListeners = new ArrayList<>(List.of(links, avoidingEmptied(channels)));
+        List<MemberListener> memberListeners = new ArrayList<>(List.of(links, ofSenders(channels, hints)));
         if (recorder != null) {
             listeners.add(recorder);
             memberListeners.add(recordingNodes(recorder, links));
@@ -311,6 +314,18 @@ public final class SupervisorAssembly {
                 calls,
                 causes,
                 settings.behaviour().expireCasts());
+        MessageSender.Parts messages = Optional.ofNullable(
+                        plan.store() instanceof ClusterDatabase database ? database.messages() : null)
+                .map(table -> new MessageSender.Parts(
+                        context,
+                        types,
+                        host,
+                        calls.contexts(),
+                        observing,
+                        table,
+                        new MessageHints(context, table, channels.get(), host, types)))
+                .orElse(null);
+        hints.set(Optional.ofNullable(messages).map(MessageSender.Parts::hints));
         CoordinatorClient coordinators = new CoordinatorClient(
                 context, (request, replyTo) -> links.parts.get().requests().control(request, replyTo), causes);
 
@@ -328,6 +343,7 @@ public final class SupervisorAssembly {
                         () -> {
                             causes.watchThreads();
                             messenger.droppedCasts.summarize();
+                            hints.get().ifPresent(MessageHints::sweep);
                         }));
         runtime.set(new NodeRuntime(parts, hostList, events, closed));
         supervisor.set(new DefaultSupervisor(
@@ -345,6 +361,7 @@ public final class SupervisorAssembly {
                         () -> parts.conversion().map(RecordConversion::left).orElse(0),
                         messenger,
                         channels.get(),
+                        messages,
                         events,
                         recorder,
                         threads)));
@@ -563,8 +580,13 @@ public final class SupervisorAssembly {
                 .collect(Collectors.toSet());
     }
 
-    private static MemberListener avoidingEmptied(Late<Channels> channels) {
+    private static MemberListener ofSenders(Late<Channels> channels, Late<Optional<MessageHints>> hints) {
         return new MemberListener() {
+            @Override
+            public void removed(String node) {
+                hints.get().ifPresent(MessageHints::nodeHasLeft);
+            }
+
             @Override
             public void emptied(String node) {
                 channels.get().avoid(node);

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public final class RecordFormat {
 
-    /** The numbers up to 6 are used up, and 7 is a format of values, so the next version is 10. */
+    /** The numbers up to 6 are used up, 7 is a format of values and 10 one of messages, so the next version is 11. */
     static final byte VERSION = 2;
 
     /** Like 2, for a record with receipts. An earlier release would take them for a state that it may discard. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.group.GroupStore;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.ChildStore;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,4 +29,9 @@ public interface ClusterDatabase extends ChildStore {
 
     /** The rows as the owners of the children, for the node with this id; empty when all records are to stay in memory. */
     Optional<RowTable> rowsFor(String node);
+
+    /** Null when this database has no durable messages. Does not block. */
+    default @Nullable MessageTable messages() {
+        return null;
+    }
 }

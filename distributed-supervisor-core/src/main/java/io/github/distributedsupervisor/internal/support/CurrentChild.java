@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.support;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores which child the current thread runs and which children wait for it. Calls use this to detect deadlocks: a
@@ -16,6 +17,7 @@ public final class CurrentChild {
     private List<String> callers = List.of();
 
     private InTransaction transaction = InTransaction.NO;
+    private @Nullable List<Runnable> outgoing;
 
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
@@ -31,6 +33,20 @@ public final class CurrentChild {
         CURRENT.get().transaction = now;
     }
 
+    /** Gives a turn of a transactional child the inserts of the durable messages that it sends outside a transaction. */
+    public static void collect(@Nullable List<Runnable> inserts) {
+        CURRENT.get().outgoing = inserts;
+    }
+
+    /** Null outside such a turn. */
+    public static @Nullable List<Runnable> outgoing() {
+        return CURRENT.get().outgoing;
+    }
+
+    public static InTransaction transaction() {
+        return CURRENT.get().transaction;
+    }
+
     /**
      * Refuses a message or request from the transaction of a turn. It would not roll back. And a child that is waited for
      * may need the connection or the locks of this thread, which the database cannot see.
@@ -39,8 +55,8 @@ public final class CurrentChild {
         CurrentChild current = CURRENT.get();
         if (current.transaction == InTransaction.OPEN) {
             throw new IllegalStateException("child '" + current.name + "' must not send anything to child '" + receiver
-                    + "' from its transaction, because a rollback could not take that back. Set a reminder and send from its"
-                    + " run, or cast from a @TransactionalEventListener");
+                    + "' from its transaction, because a rollback could not take that back. Send a durable"
+                    + " message, with context.supervisor().messages()");
         }
         if (current.transaction == InTransaction.ENDED && waits) {
             throw new IllegalStateException("child '" + current.name + "' must not wait for child '" + receiver

@@ -25,6 +25,11 @@ public interface Transaction {
     /** Replaces the child's row if that has exactly the revision before. Returns whether it has. */
     boolean write(StoredChild row);
 
+    /** Deletes the durable message that the turn has handled. Returns false when it is no longer due. */
+    default boolean delete(StoredMessage message) {
+        throw new UnsupportedOperationException("this database has no durable messages");
+    }
+
     /** Throws an exception unless it has called both steps. */
     void commit(Steps steps);
 

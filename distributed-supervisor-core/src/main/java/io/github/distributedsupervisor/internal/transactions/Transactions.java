@@ -48,4 +48,22 @@ public interface Transactions {
     default Runnable watch(String child, Class<?> type, @Nullable Method method) {
         return () -> {};
     }
+
+    /** Null when this database has no durable messages. */
+    default @Nullable MessageTable messages() {
+        return null;
+    }
+
+    /** For the transaction that follows a method without one, if that has sent or received a durable message. */
+    default Boundary afterMethod() {
+        throw new UnsupportedOperationException("this database has no durable messages");
+    }
+
+    /**
+     * For a table of messages in memory. Runs an action when this thread's transaction has committed, and returns false
+     * when it has none. Throws an exception when a message could not commit with it.
+     */
+    default boolean whenCommitted(String receiver, Runnable action) {
+        return false;
+    }
 }

@@ -136,6 +136,7 @@ final class Console {
             case "history" -> tell("history", request);
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
             case "streams" -> streams(request);
+            case "messages" -> found(endpoint.about("messages", "backlog", text(request, "supervisor")));
             case "forecast" -> tell("nodes", request);
             default -> found(null);
         });
@@ -145,9 +146,9 @@ final class Console {
     Answer act(String topic, WebRequest request) {
         return answer(request, false, () -> switch (topic) {
             case "child" -> actOnChild(request);
-            case "node" ->
+            case "node", "message" ->
                 found(endpoint.actOnNode(
-                        "nodes",
+                        topic + "s",
                         required(request, "name"),
                         required(request, "action"),
                         text(request, "supervisor"),

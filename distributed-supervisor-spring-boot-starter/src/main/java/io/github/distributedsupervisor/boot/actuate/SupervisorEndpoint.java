@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import java.security.Principal;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -53,7 +55,8 @@ import org.springframework.context.ApplicationEventPublisher;
     History.class,
     Forecast.class,
     Outcome.class,
-    SpecDifference.class
+    SpecDifference.class,
+    MessageViews.Backlog.class
 })
 public final class SupervisorEndpoint {
 
@@ -175,6 +178,7 @@ public final class SupervisorEndpoint {
      *
      * @param topic {@code explain}: why a child runs on its node, and where it would run if a node were lost.
      *     {@code declarations}, with the subject {@code differences}: the children that differ from their declarations.
+     *     {@code messages}, with the subject {@code backlog}: the durable messages that wait or have failed.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
      *     lost
      * @param subject the name of the child; for {@code nodes}, the id, name or address of the node
@@ -204,6 +208,7 @@ public final class SupervisorEndpoint {
                             : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
+                case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found) : null;
                 case "nodes" ->
                     nodeOf(found, subject)
                             .map(node -> Forecast.of(found.operations().ifLost(node)))
@@ -287,7 +292,9 @@ public final class SupervisorEndpoint {
     /**
      * Moves all children away from a node, lets it accept children again, or accepts the loss of other nodes.
      *
-     * @param topic {@code nodes}
+     * @param topic {@code nodes}; or {@code messages}, with the id of a failed durable message in the place of the node, and
+     *     the action {@code repeat} or {@code discard}
+     *
      * @param node id, name or address of the node
      * @param action {@code drain}; {@code undrain}, which lets the node accept children again; or
      *     {@code accept-losses}, which declares that the missing nodes will not come back. A majority is then
@@ -310,6 +317,9 @@ public final class SupervisorEndpoint {
             return Outcome.refused(action, node, foreign);
         }
         DistributedSupervisor found = supervisors.find(supervisor);
+        if (found != null && topic.equals("messages")) {
+            return actOnMessage(found, node, action, security);
+        }
         SupervisorNode target = found == null || !topic.equals("nodes")
                 ? null
                 : nodeOf(found, node).orElse(null);
@@ -329,6 +339,20 @@ public final class SupervisorEndpoint {
             change.run();
             return true;
         });
+    }
+
+    private WebEndpointResponse<Outcome> actOnMessage(
+            DistributedSupervisor supervisor, String id, String action, SecurityContext security) {
+        if (!id.matches("\\d{1,18}")) {
+            return Outcome.unknown(action, id);
+        }
+        MessageOperations messages = MessageViews.operationsOf(supervisor);
+        LongPredicate change = switch (action) {
+            case "repeat" -> messages::repeat;
+            case "discard" -> messages::discard;
+            default -> throw invalid(new IllegalArgumentException("'action' is to be repeat or discard"));
+        };
+        return outcome(supervisor, security, action, "message " + id, () -> change.test(Long.parseLong(id)));
     }
 
     /** Executes an action and publishes an audit event with the user and the result. */
@@ -362,7 +386,7 @@ public final class SupervisorEndpoint {
             if (attempt.getAsBoolean()) {
                 return Outcome.done(action, target);
             }
-            return supervisor.whereis(target).isPresent()
+            return TypedNames.isName(target) && supervisor.whereis(target).isPresent()
                     ? Outcome.conflict(action, target, "this is not possible in its current state")
                     : Outcome.unknown(action, target);
         } catch (NodeUnavailableException | ChildStartException e) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.actuate;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.operations.AuditReport;
+import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.temporal.ChronoUnit;
@@ -57,6 +58,10 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
             Map<String, Object> details =
                     details(report, supervisor.statistics().audit());
             role.ifPresent(each -> details.put(ROLE, details(each)));
+            MessageBacklog backlog = MessageViews.operationsOf(supervisor).recentBacklog();
+            if (!backlog.equals(MessageBacklog.NONE)) {
+                details.put("messages", MessageViews.detailsOf(backlog));
+            }
             builder.withDetail(supervisor.name(), details);
         }
         builder.status(!serves ? Status.OUT_OF_SERVICE : anyStandby ? STANDBY : stored ? Status.UP : STORE_BEHIND);

@@ -28,6 +28,15 @@ enum SupervisorMeter {
             "Streams that the children of this node serve (side=served), and that its subscribers read (side=read).",
             "side"),
     STREAMS_BUFFERED("streams.buffered", Kind.GAUGE, "Bytes of the elements of streams that wait on this node."),
+    MESSAGES_BACKLOG(
+            "messages.backlog",
+            Kind.GAUGE,
+            "Durable messages that have not taken effect: due, delayed, dead or refused. Each node that has sent or found one counts those of the whole cluster, so take the maximum.",
+            "state"),
+    MESSAGES_OLDEST(
+            "messages.oldest",
+            Kind.GAUGE,
+            "Seconds for which the oldest durable message of the cluster has been due. Take the maximum of all nodes."),
     NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
     ROLE(
             "role",

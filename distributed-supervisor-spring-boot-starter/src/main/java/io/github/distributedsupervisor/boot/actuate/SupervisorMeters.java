@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -87,6 +89,7 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 SupervisorMeter.ROLE.gauge(registry, supervisor, each -> has(each, kind) ? 1 : 0, name, role);
             }
         }
+        bindMessages(supervisor, registry);
         SupervisorMeter.STREAMS_OPEN.gauge(
                 registry, supervisor, each -> each.operations().localStreams().served(), name, "served");
         SupervisorMeter.STREAMS_OPEN.gauge(
@@ -109,6 +112,23 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().missing(), "missing");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().duplicate(), "duplicate");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().orphan(), "orphan");
+    }
+
+    private static void bindMessages(DistributedSupervisor supervisor, MeterRegistry registry) {
+        Map<String, ToDoubleFunction<MessageBacklog>> states = Map.of(
+                "due",
+                MessageBacklog::due,
+                "delayed",
+                MessageBacklog::delayed,
+                "dead",
+                MessageBacklog::deadLetters,
+                "refused",
+                MessageBacklog::refused);
+        MessageOperations messages = MessageViews.operationsOf(supervisor);
+        states.forEach((state, number) -> SupervisorMeter.MESSAGES_BACKLOG.gauge(
+                registry, messages, each -> number.applyAsDouble(each.recentBacklog()), supervisor.name(), state));
+        SupervisorMeter.MESSAGES_OLDEST.gauge(
+                registry, messages, each -> each.recentBacklog().oldestDue().toMillis() / 1_000.0, supervisor.name());
     }
 
     private static boolean has(DistributedSupervisor supervisor, NodeRole.Kind kind) {

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.ClusterSchema;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
+import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
@@ -21,6 +22,8 @@ import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -64,20 +67,33 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             modeSwitch.warnOfChildrenLeftUnder(hazelcastName);
             modeSwitch.warnOfChildrenLeftUnder(
                     HazelcastConfigs.defaultName(environment.getProperty("spring.application.name")));
+            SupervisorProperties own = properties.supervisors().containsKey(supervisor)
+                    ? FurtherSupervisors.propertiesOf(supervisor, environment)
+                    : properties;
+            MessageTable messages = properties.cluster().records() == RecordPlace.DATABASE
+                            && JdbcMessageTable.isSupported(database.statements())
+                    ? new JdbcMessageTable(
+                            database.statements(), tables, owner, retriesOf(own.messages()), methods.sender())
+                    : null;
             return new JdbcClusterDatabase(
                     database.childrenOf(owner),
                     database.statements(),
                     tables,
                     owner,
-                    properties.supervisors().containsKey(supervisor)
-                            ? FurtherSupervisors.propertiesOf(supervisor, environment)
-                                    .lease()
-                            : properties.lease(),
+                    own.lease(),
                     OutageTolerance.millis(properties.cluster().outageTolerance()),
                     locks,
                     properties.cluster().records(),
-                    rows -> new SpringTransactions(methods, rows));
+                    rows -> new SpringTransactions(methods, rows, messages),
+                    messages);
         };
+    }
+
+    private static MessageFailure.Retries retriesOf(SupervisorProperties.Messages messages) {
+        return new MessageFailure.Retries(
+                messages.maxAttempts(),
+                messages.initialDelay().toMillis(),
+                messages.maxDelay().toMillis());
     }
 
     /** Creates the member so that it finds the others through the database. */

@@ -17,6 +17,7 @@ import io.github.distributedsupervisor.boot.ChildStartedEvent;
 import io.github.distributedsupervisor.boot.ChildStateNotCapturedEvent;
 import io.github.distributedsupervisor.boot.ChildStateUnreadableEvent;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
+import io.github.distributedsupervisor.boot.MessageSetAsideEvent;
 import io.github.distributedsupervisor.boot.NodeDownEvent;
 import io.github.distributedsupervisor.boot.NodeTerminatingEvent;
 import io.github.distributedsupervisor.boot.NodeUpEvent;
@@ -24,6 +25,7 @@ import io.github.distributedsupervisor.boot.RoleChangedEvent;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
 import io.github.distributedsupervisor.boot.ValueChangedEvent;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
 import java.util.Map;
@@ -118,5 +120,10 @@ final class EventPublishing implements SupervisorListener {
     @Override
     public void nodeTerminating(SupervisorNode node, String reason, Map<String, ChildStatus> children) {
         publisher.publishEvent(new NodeTerminatingEvent(supervisor, node, reason, children));
+    }
+
+    @Override
+    public void messageSetAside(FailedMessage message) {
+        publisher.publishEvent(new MessageSetAsideEvent(supervisor, message));
     }
 }

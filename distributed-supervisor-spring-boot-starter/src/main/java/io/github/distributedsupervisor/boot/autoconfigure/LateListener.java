@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.util.List;
 import java.util.Map;
@@ -120,5 +121,13 @@ final class LateListener implements SupervisorListener {
     @Override
     public void nodeTerminating(SupervisorNode node, String reason, Map<String, ChildStatus> children) {
         listener().nodeTerminating(node, reason, children);
+    }
+
+    @Override
+    public void messageSetAside(FailedMessage message) {
+        SupervisorListener listener = listener();
+        if (message.receiver().startsWith(listener.namePrefix())) {
+            listener.messageSetAside(message);
+        }
     }
 }

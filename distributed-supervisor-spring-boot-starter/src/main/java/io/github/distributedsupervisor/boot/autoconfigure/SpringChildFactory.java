@@ -39,6 +39,7 @@ final class SpringChildFactory implements ChildFactory {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final String beanName;
+    private final Class<?> childClass;
     private final IdleTimes idleTimes;
     private final ChildParameters parameters;
     private final ChildCreators creators;
@@ -60,6 +61,7 @@ final class SpringChildFactory implements ChildFactory {
             ConfigurableListableBeanFactory beanFactory, String beanName, Class<? extends Child> childClass) {
         this.beanFactory = beanFactory;
         this.beanName = beanName;
+        this.childClass = childClass;
         this.idleTimes =
                 new IdleTimes(childClass, Placeholders.explaining(beanFactory::resolveEmbeddedValue, beanFactory));
         this.parameters = new ChildParameters(beanFactory, beanName);
@@ -159,6 +161,11 @@ final class SpringChildFactory implements ChildFactory {
     @Override
     public Optional<Duration> expireAfter() {
         return idleTimes.expireAfter();
+    }
+
+    @Override
+    public Optional<Class<?>> childClass() {
+        return Optional.of(childClass);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.boot.internal.transactions.SendingTransaction;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Refuses at the start what is declared transactional, but could not be atomic. */
@@ -25,6 +27,13 @@ final class TransactionalChildren {
 
     static void check(ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
         RowsOfTest ofTest = beanFactory.getBeanProvider(RowsOfTest.class).getIfAvailable();
+        boolean inMemory = ofTest != null && ofTest.ownChildren();
+        if ((inMemory || properties.cluster().records() == RecordPlace.DATABASE)
+                && beanFactory.getBeanNamesForType(DataSource.class).length > 0
+                && ClassUtils.isPresent(
+                        "org.springframework.jdbc.datasource.ConnectionHolder", beanFactory.getBeanClassLoader())) {
+            SendingTransaction.watchCommits(beanFactory);
+        }
         if (ofTest == null || !ofTest.ownChildren()) {
             check(beanFactory, who -> {
                 requireRows(who, properties);
@@ -33,7 +42,7 @@ final class TransactionalChildren {
         } else if (beanFactory.getBeanNamesForType(DataSource.class).length > 0) { // otherwise there is no SQL
             Supplier<TransactionalMethods> methods = SingletonSupplier.of(() -> withoutTable(beanFactory, properties));
             check(beanFactory, who -> methods.get());
-            ofTest.commitWith(() -> new SpringTransactions(methods.get(), TurnStatements.WITHOUT_ROW));
+            ofTest.commitWith(() -> new SpringTransactions(methods.get(), TurnStatements.WITHOUT_ROW, null));
         }
     }
 

@@ -2,6 +2,7 @@ import { go, onChange, state } from './address.js';
 import { Problem, act, read } from './api.js';
 import { byId, choose, make, write } from './dom.js';
 import { showChild, showMissing, startDrawer, turnDrawer } from './drawer.js';
+import { showMessages } from './messages.js';
 import { showDifferences, showFilters, showHealth, showNews, showNodes, showStatuses } from './overview.js';
 import { showRows, startTable } from './table.js';
 import { ACTIONS, forecastText, nodeNews } from './words.js';
@@ -85,6 +86,10 @@ async function refreshNews(signal) {
     if (differences) {
       showDifferences(differences, about.actions && ((action, target) => change('child', action, target)));
     }
+    const messages = await read('messages', {}, signal).catch(() => null);
+    if (messages) {
+      showMessages(messages, about.actions && ((action, target) => change('message', action, target)));
+    }
   }
 }
 
@@ -150,11 +155,12 @@ async function change(kind, action, target) {
     return;
   }
   try {
-    await act(kind, { name: kind === 'node' ? target.id : target.name, action, node: choice.node, schedule: target.schedule });
+    await act(kind, { name: kind === 'child' ? target.name : target.id, action, node: choice.node, schedule: target.schedule });
     if (action === 'terminate') {
       go({ child: '' });
     }
     say(done(target.name));
+    newsAt = 0;
   } catch (problem) {
     const refused = problem.status >= 400 && problem.status < 500;
     say((refused ? `${target.name} is as it was: ${problem.message}.`

@@ -130,6 +130,17 @@ export function newsText({ node, left, complete, restarted }) {
 
 /** What an action is called, what it will do, and what is said afterwards. */
 export const ACTIONS = {
+  repeat: {
+    label: 'Repeat',
+    text: () => 'It gets all its attempts again, beginning now.',
+    done: (name) => `${name} is repeated.`,
+  },
+  discard: {
+    label: 'Discard',
+    text: () => 'It is deleted and never takes effect. The later messages of its receiver go on.',
+    danger: true,
+    done: (name) => `${name} is discarded.`,
+  },
   update: {
     label: 'Update',
     text: () => 'It gets the spec that this node declares, and keeps its state and reminders. It restarts if its type or arguments change.',

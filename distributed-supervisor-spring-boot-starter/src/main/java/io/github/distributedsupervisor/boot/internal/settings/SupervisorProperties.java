@@ -57,6 +57,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxReceiptsSize Maximum size of what one child remembers of calls with a request key. Further such calls
  *     are refused until receipts expire. Open calls with @Once have the same limit for themselves.
  * @param streams Limits for streams.
+ * @param messages Attempts to deliver a durable message.
  * @param web Responses of Spring MVC and WebFlux.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
  *     virtual threads.
@@ -105,6 +106,7 @@ public record SupervisorProperties(
         @DefaultValue("4MB") DataSize maxStateSize,
         @DefaultValue("1MB") DataSize maxReceiptsSize,
         @DefaultValue Streams streams,
+        @DefaultValue Messages messages,
         @DefaultValue Web web,
         @DefaultValue("256") int childThreads,
         @DefaultValue("2") int backupCount,
@@ -173,6 +175,29 @@ public record SupervisorProperties(
      *     reads. Further subscriptions are refused.
      */
     public record Streams(@DefaultValue("20000") int maxOpen) {}
+
+    /**
+     * Attempts to deliver a durable message.
+     *
+     * @param maxAttempts Number of failed attempts after which a message is a dead letter.
+     * @param initialDelay Delay before the second attempt. It doubles with each further one.
+     * @param maxDelay Longest delay between two attempts.
+     */
+    public record Messages(
+            @DefaultValue("10") int maxAttempts,
+            @DefaultValue("1s") Duration initialDelay,
+            @DefaultValue("5m") Duration maxDelay) {
+
+        public Messages {
+            if (maxAttempts < 1
+                    || initialDelay.isNegative()
+                    || maxDelay.compareTo(initialDelay) < 0
+                    || maxDelay.toDays() > 365) {
+                throw new IllegalArgumentException(
+                        "messages.max-attempts must be at least 1, and messages.max-delay must be from messages.initial-delay to one year");
+            }
+        }
+    }
 
     /**
      * Responses of Spring MVC and WebFlux.

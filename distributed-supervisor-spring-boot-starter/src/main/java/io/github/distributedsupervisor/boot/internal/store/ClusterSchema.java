@@ -13,6 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.ByteArrayResource;
@@ -23,6 +25,8 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** Creates the tables of the database mode, if the properties say so, and checks that they exist. */
 public final class ClusterSchema {
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSchema.class);
 
     /** A script can fail while another node runs it, once for each table. */
     private static final int ATTEMPTS = 3;
@@ -51,6 +55,9 @@ public final class ClusterSchema {
         }
         if (records == RecordPlace.DATABASE) {
             prepareRows(dataSource, tables, dialect.recordsScript(), create);
+            if (create && dialect != Dialect.MYSQL) {
+                prepareMessages(dataSource, tables, dialect.messagesScript());
+            }
         }
     }
 
@@ -78,7 +85,24 @@ public final class ClusterSchema {
         }
     }
 
-    private static String howToRun(String script, boolean create) {
+    /** An application that sends no durable message needs no table, so only its first send reports a missing one. */
+    private static void prepareMessages(DataSource dataSource, Tables tables, String script) {
+        DataAccessException why = require(
+                () -> whyFails(dataSource, "SELECT id FROM " + tables.message()),
+                true,
+                () -> run(
+                        script,
+                        dataSource,
+                        sql -> sql.replaceAll("supervised_message\\b", Matcher.quoteReplacement(tables.message()))));
+        if (why != null) {
+            LOGGER.info(
+                    "The table '{}', which only durable messages need, cannot be created: {}",
+                    tables.message(),
+                    NestedExceptionUtils.getMostSpecificCause(why).getMessage());
+        }
+    }
+
+    static String howToRun(String script, boolean create) {
         return " with the script " + script + " from the starter's jar, for example as a Flyway migration"
                 + (create ? "." : ", or set distributed-supervisor.store.initialize-schema=always.");
     }

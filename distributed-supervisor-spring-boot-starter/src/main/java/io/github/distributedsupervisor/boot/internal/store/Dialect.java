@@ -39,6 +39,11 @@ public enum Dialect {
         return script().replace("cluster-", "records-");
     }
 
+    /** The script that creates the table of durable messages. MySQL has none. */
+    public String messagesScript() {
+        return script().replace("cluster-", "messages-");
+    }
+
     /** The expression for the clock of the database. */
     String now() {
         return now;

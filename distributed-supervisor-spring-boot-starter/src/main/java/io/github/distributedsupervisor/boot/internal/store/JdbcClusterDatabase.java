@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockDirectory the folder for lock files
  * @param records whether the rows are to own the children
  * @param transactions gives the transactions of the application
+ * @param messages null when this set-up has no durable messages
  */
 public record JdbcClusterDatabase(
         JdbcChildStore reads,
@@ -39,7 +41,8 @@ public record JdbcClusterDatabase(
         long toleranceMillis,
         @Nullable Path lockDirectory,
         RecordPlace records,
-        Function<RowInTransaction, Transactions> transactions)
+        Function<RowInTransaction, Transactions> transactions,
+        @Nullable MessageTable messages)
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.internal.store.RowTable.Row;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -78,6 +79,11 @@ public final class RowInTransaction implements TurnStatements {
             }
             return statement.getUpdateCount() == 1;
         }
+    }
+
+    @Override
+    public boolean delete(Connection connection, StoredMessage message) throws SQLException {
+        return JdbcMessageTable.delete(statements, writes.tables(), connection, message);
     }
 
     /** Called after the commit. Throws an exception if the commit may still be lost. */

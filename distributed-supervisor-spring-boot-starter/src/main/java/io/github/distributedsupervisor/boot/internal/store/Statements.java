@@ -98,15 +98,22 @@ public final class Statements {
     }
 
     Runner of(Purpose purpose, int seconds) {
-        return new Runner(purpose, seconds);
+        return new Runner(purpose, seconds, purpose.isForChildren());
+    }
+
+    /** For a statement that must not be sent again after its connection has broken, because it may have committed. */
+    Runner once(Purpose purpose) {
+        return new Runner(purpose, purpose.seconds, false);
     }
 
     /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
     final class Runner {
         private final Purpose purpose;
         private final int seconds;
+        private final boolean repeats;
 
-        private Runner(Purpose purpose, int seconds) {
+        private Runner(Purpose purpose, int seconds, boolean repeats) {
+            this.repeats = repeats;
             this.purpose = purpose;
             this.seconds = seconds;
         }
@@ -157,7 +164,7 @@ public final class Statements {
         }
 
         private <T> T run(String sql, Object[] values, Result<T> result) {
-            for (boolean mayRepeat = purpose.isForChildren(); ; mayRepeat = false) {
+            for (boolean mayRepeat = repeats; ; mayRepeat = false) {
                 Place place = take();
                 boolean replaced = false;
                 try {

@@ -29,4 +29,9 @@ public record Tables(String child) {
     public String member() {
         return prefix() + "supervisor_member";
     }
+
+    /** The table with the durable messages. */
+    public String message() {
+        return prefix() + "supervised_message";
+    }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,4 +29,9 @@ public interface TurnStatements {
     boolean write(Connection connection, StoredChild child) throws SQLException;
 
     default void confirm(Connection connection) throws SQLException {}
+
+    /** Deletes the durable message that the turn has handled. Returns false when it is no longer due. */
+    default boolean delete(Connection connection, StoredMessage message) throws SQLException {
+        return true;
+    }
 }

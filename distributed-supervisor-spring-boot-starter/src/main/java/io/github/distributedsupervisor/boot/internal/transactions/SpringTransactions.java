@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -20,7 +22,10 @@ import org.springframework.transaction.NestedTransactionNotSupportedException;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /** The transactions of the application, for the children of one supervisor. */
-public record SpringTransactions(TransactionalMethods methods, TurnStatements rows) implements Transactions {
+public record SpringTransactions(
+        TransactionalMethods methods,
+        TurnStatements rows,
+        @Nullable MessageTable messages) implements Transactions {
 
     private static final int DEEPEST = 20;
 
@@ -40,25 +45,41 @@ public record SpringTransactions(TransactionalMethods methods, TurnStatements ro
                 child instanceof TransactionalJob job && method.getName().equals("onSchedule")
                         ? methods.find(job.beanClass(), job.method())
                         : methods.find(type, method);
-        return found == null
-                ? null
-                : new Boundary() {
-                    @Override
-                    public Permits permits() {
-                        return found.manager().permits();
-                    }
+        return found == null ? null : boundaryOf(found, child instanceof TransactionalJob);
+    }
 
-                    @Override
-                    public Transaction begin(String name) {
-                        long began = System.nanoTime();
-                        try {
-                            return TurnTransaction.begin(
-                                    name, found, child instanceof TransactionalJob, rows, methods.outside());
-                        } finally {
-                            found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
-                        }
-                    }
-                };
+    @Override
+    public boolean whenCommitted(String receiver, Runnable action) {
+        JdbcMessageTable.Sender sender = methods.sender();
+        boolean inTransaction = sender.connection(receiver) != null;
+        if (inTransaction) {
+            sender.afterCommit(action);
+        }
+        return inTransaction;
+    }
+
+    @Override
+    public Boundary afterMethod() {
+        return boundaryOf(methods.afterMethod(), false);
+    }
+
+    private Boundary boundaryOf(TransactionalMethods.Found found, boolean ofJob) {
+        return new Boundary() {
+            @Override
+            public Permits permits() {
+                return found.manager().permits();
+            }
+
+            @Override
+            public Transaction begin(String name) {
+                long began = System.nanoTime();
+                try {
+                    return TurnTransaction.begin(name, found, ofJob, rows, methods.outside());
+                } finally {
+                    found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
+                }
+            }
+        };
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
-import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionManager;
@@ -41,6 +42,7 @@ public final class TransactionManagers {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final DataSource ofStore;
+    private final Map<DataSource, Boolean> withTables = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
     private final boolean tableExists;
@@ -148,16 +150,29 @@ public final class TransactionManagers {
         }
     }
 
+    /** Whether a transaction of this data source can write the supervisor's tables. It may ask that connection. */
+    boolean hasTables(DataSource dataSource) {
+        Boolean known = withTables.get(dataSource);
+        if (known == null) {
+            known = differenceOf(dataSource) == null;
+            withTables.put(dataSource, known);
+        }
+        return known;
+    }
+
     /** The store may have a pool of its own for the same database. */
-    private void requireSameTable(String who, DataSource dataSource) {
-        String difference;
+    private @Nullable String differenceOf(DataSource dataSource) {
         try {
-            difference = dataSource.equals(ofStore) || placeOfTable(dataSource).equals(placeOfTable(ofStore))
+            return dataSource.equals(ofStore) || placeOfTable(dataSource).equals(placeOfTable(ofStore))
                     ? null
                     : "its table is another one";
-        } catch (DataAccessException e) {
-            difference = e.getMostSpecificCause().getMessage();
+        } catch (BadSqlGrammarException e) {
+            return e.getMostSpecificCause().getMessage();
         }
+    }
+
+    private void requireSameTable(String who, DataSource dataSource) {
+        String difference = differenceOf(dataSource);
         if (difference != null) {
             throw new InvalidSupervisorSetupException(
                     who

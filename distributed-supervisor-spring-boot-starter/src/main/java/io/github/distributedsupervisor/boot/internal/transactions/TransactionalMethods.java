@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -23,6 +24,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.ReflectionUtils;
@@ -40,6 +42,7 @@ public final class TransactionalMethods {
     private final TransactionManagers managers;
     private final SingletonSupplier<TransactionAttributeSource> attributes;
     private final SingletonSupplier<OutsideSql> outside;
+    private final SingletonSupplier<Found> afterMethod;
     private final Map<Key, Optional<Found>> found = new ConcurrentHashMap<>();
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
@@ -50,10 +53,22 @@ public final class TransactionalMethods {
 
     public TransactionalMethods(ConfigurableListableBeanFactory beanFactory, TransactionManagers managers) {
         this.managers = managers;
+        String name = "The turn that sends or receives a durable message";
+        this.afterMethod = SingletonSupplier.of(
+                () -> new Found(name, new DefaultTransactionAttribute(), managers.find(name, null)));
         this.outside = SingletonSupplier.of(managers::watchAll);
         this.attributes = SingletonSupplier.of(() -> beanFactory
                 .getBeanProvider(TransactionAttributeSource.class)
                 .getIfUnique(() -> new AnnotationTransactionAttributeSource(false)));
+    }
+
+    /** The short transaction that follows a method without one. */
+    Found afterMethod() {
+        return afterMethod.obtain();
+    }
+
+    public JdbcMessageTable.Sender sender() {
+        return new SendingTransaction(managers);
     }
 
     OutsideSql outside() {

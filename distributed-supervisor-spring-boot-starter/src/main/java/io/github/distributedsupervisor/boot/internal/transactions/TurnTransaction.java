@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
@@ -145,6 +146,11 @@ public final class TurnTransaction implements Transaction {
                     Runnable::run, (int) TimeUnit.SECONDS.toMillis(Math.max(USUAL_SECONDS, limitSeconds)));
             return rows.write(connection, row);
         });
+    }
+
+    @Override
+    public boolean delete(StoredMessage message) {
+        return onConnection("delete the durable message", connection -> rows.delete(connection, message));
     }
 
     /** Spring commits, because Hibernate and the listeners of the application may still write then. */

@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.test.internal.database;
 
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.ChildStore;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ public final class DatabaseAccess {
     private final MemoryDatabase database;
     private final int node;
     private final Supplier<Path> lockFolder;
+    private volatile MessageFailure.Retries retries = MemoryMessages.USUAL;
     private final Transactions withoutSql = new TransactionsWithoutSql();
     private volatile Supplier<Transactions> transactions = () -> withoutSql;
 
@@ -40,6 +43,15 @@ public final class DatabaseAccess {
     /** Lets the rows of transactional children follow the transactions of the application. */
     public void commitWith(Supplier<Transactions> application) {
         transactions = application;
+    }
+
+    /** Called before the supervisor is built. */
+    public void retriesMessages(MessageFailure.Retries ofApplication) {
+        retries = ofApplication;
+    }
+
+    MessageFailure.Retries retries() {
+        return retries;
     }
 
     Transactions transactions() {

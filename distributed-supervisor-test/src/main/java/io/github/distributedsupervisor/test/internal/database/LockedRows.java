@@ -45,7 +45,7 @@ final class LockedRows extends MemoryRows implements MemoryTransactions.RowLocks
 
     @Override
     public Transactions transactions() {
-        return new MemoryTransactions(store.access().transactions(), this);
+        return new MemoryTransactions(store.access().transactions(), this, store.table());
     }
 
     @Override

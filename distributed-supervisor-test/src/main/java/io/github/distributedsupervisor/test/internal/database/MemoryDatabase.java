@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.spi.StoredChild;
+import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class MemoryDatabase implements AutoCloseable {
         final Map<String, StoredChild> children = new HashMap<>();
         final Map<String, Long> dueAt = new HashMap<>();
         final Set<String> locked = new HashSet<>();
+        final MessageRows messages = new MessageRows();
         Group group = Group.NONE;
     }
 

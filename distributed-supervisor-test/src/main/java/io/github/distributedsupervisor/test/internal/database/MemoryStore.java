@@ -6,8 +6,10 @@ import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.FencedStore;
 import io.github.distributedsupervisor.internal.store.RowTable;
 import io.github.distributedsupervisor.internal.store.WriteResult;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase.Rows;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The statements of one supervisor on one node, with the same conditions as the SQL of the starter. */
 record MemoryStore(
@@ -48,6 +51,15 @@ record MemoryStore(
     @Override
     public Optional<RowTable> rowsFor(String node) {
         return rowsOwn ? Optional.of(new LockedRows(node, this)) : Optional.empty();
+    }
+
+    @Override
+    public @Nullable MessageTable messages() {
+        return rowsOwn ? table() : null;
+    }
+
+    MemoryMessages table() {
+        return new MemoryMessages(() -> run(rows -> rows.messages), access::transactions, access.retries());
     }
 
     @Override

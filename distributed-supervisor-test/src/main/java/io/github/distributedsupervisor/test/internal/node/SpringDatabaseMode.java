@@ -2,8 +2,10 @@ package io.github.distributedsupervisor.test.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -54,6 +56,7 @@ final class SpringDatabaseMode {
             Binder application = propertiesWithout(context.getEnvironment(), ownName);
             Long tolerance = toleranceMillis(setup, application);
             if (tolerance != null) {
+                setup.database().retriesMessages(retriesOf(application));
                 builder.store(setup.database().storeOf(builder.name(), tolerance, isDatabase(application, RECORDS)));
             }
             return null;
@@ -79,6 +82,21 @@ final class SpringDatabaseMode {
         public void commitWith(Supplier<Transactions> application) {
             setup.database().commitWith(application);
         }
+    }
+
+    private static MessageFailure.Retries retriesOf(Binder application) {
+        String prefix = "distributed-supervisor.messages.";
+        MessageFailure.Retries usual = MemoryMessages.USUAL;
+        return new MessageFailure.Retries(
+                application.bind(prefix + "max-attempts", Integer.class).orElseGet(usual::attempts),
+                application
+                        .bind(prefix + "initial-delay", Duration.class)
+                        .map(Duration::toMillis)
+                        .orElseGet(usual::firstMillis),
+                application
+                        .bind(prefix + "max-delay", Duration.class)
+                        .map(Duration::toMillis)
+                        .orElseGet(usual::longestMillis));
     }
 
     /** Null when neither the test nor the application wants the mode. */

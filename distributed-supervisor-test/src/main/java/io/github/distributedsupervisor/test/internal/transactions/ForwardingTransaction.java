@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
 import org.jspecify.annotations.Nullable;
@@ -46,5 +47,10 @@ abstract class ForwardingTransaction implements Transaction {
     @Override
     public String explain(Throwable failure) {
         return inner.explain(failure);
+    }
+
+    @Override
+    public boolean delete(StoredMessage message) {
+        return inner.delete(message);
     }
 }

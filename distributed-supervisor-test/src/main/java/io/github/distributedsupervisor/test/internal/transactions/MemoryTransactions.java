@@ -1,11 +1,15 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param application its transactions write no row
  */
-public record MemoryTransactions(Transactions application, RowLocks rows) implements Transactions {
+public record MemoryTransactions(Transactions application, RowLocks rows, MemoryMessages messages)
+        implements Transactions {
+
+    private static final ThreadLocal<@Nullable WithRow> CURRENT = new ThreadLocal<>();
 
     /** The rows as a transaction sees them. */
     public interface RowLocks {
@@ -33,19 +40,34 @@ public record MemoryTransactions(Transactions application, RowLocks rows) implem
     @Override
     public @Nullable Boundary boundaryOf(Child child, Class<?> type, Method method) {
         Boundary found = application.boundaryOf(child, type, method);
-        return found == null
-                ? null
-                : new Boundary() {
-                    @Override
-                    public Permits permits() {
-                        return found.permits();
-                    }
+        return found == null ? null : withRow(found);
+    }
 
-                    @Override
-                    public Transaction begin(String name) {
-                        return new WithRow(found.begin(name), rows);
-                    }
-                };
+    @Override
+    public Boundary afterMethod() {
+        return withRow(application.afterMethod());
+    }
+
+    /** Runs an action with the commit of this thread's turn. Returns false when it has no transaction. */
+    public static boolean whenTurnCommits(Runnable action) {
+        WithRow current = CURRENT.get();
+        return current != null && current.withCommit.add(action);
+    }
+
+    private Boundary withRow(Boundary found) {
+        return new Boundary() {
+            @Override
+            public Permits permits() {
+                return found.permits();
+            }
+
+            @Override
+            public Transaction begin(String name) {
+                WithRow begun = new WithRow(found.begin(name), rows, messages);
+                CURRENT.set(begun);
+                return begun;
+            }
+        };
     }
 
     @Override
@@ -61,10 +83,13 @@ public record MemoryTransactions(Transactions application, RowLocks rows) implem
     private static final class WithRow extends ForwardingTransaction {
 
         private final RowLocks rows;
+        private final MemoryMessages messages;
+        private final List<Runnable> withCommit = new ArrayList<>();
         private @Nullable StoredChild locked;
 
-        WithRow(Transaction begun, RowLocks rows) {
+        WithRow(Transaction begun, RowLocks rows, MemoryMessages messages) {
             super(begun);
+            this.messages = messages;
             this.rows = rows;
         }
 
@@ -72,6 +97,24 @@ public record MemoryTransactions(Transactions application, RowLocks rows) implem
         public boolean write(StoredChild row) {
             locked = super.write(row) && rows.lock(row) ? row : null;
             return locked != null;
+        }
+
+        @Override
+        public boolean delete(StoredMessage message) {
+            MessageRows reached;
+            try {
+                reached = messages.rows().get();
+            } catch (IllegalStateException outage) {
+                throw new NotCommittedException(String.valueOf(outage.getMessage()), outage);
+            }
+            withCommit.add(() -> reached.delete(message.id()));
+            return reached.isDue(message.id());
+        }
+
+        @Override
+        public void rollBack() {
+            CURRENT.remove();
+            super.rollBack();
         }
 
         @Override
@@ -85,16 +128,20 @@ public record MemoryTransactions(Transactions application, RowLocks rows) implem
 
                     @Override
                     public void committed() {
+                        CURRENT.remove();
+                        withCommit.forEach(Runnable::run);
                         unlock(true);
                         steps.committed();
                     }
 
                     @Override
                     public void ended() {
+                        CURRENT.remove();
                         steps.ended();
                     }
                 });
             } finally {
+                CURRENT.remove();
                 unlock(false);
             }
         }

@@ -81,6 +81,11 @@ public final class TransactionsWithoutSql implements Transactions {
                 .orElse(null);
     }
 
+    @Override
+    public Boundary afterMethod() {
+        return new Empty(null, permits);
+    }
+
     /** A mock may throw what a database would. */
     @Override
     public Cause causeOf(Throwable failure) {
@@ -104,7 +109,7 @@ public final class TransactionsWithoutSql implements Transactions {
     }
 
     /** It has no state, so it is its own beginning. */
-    private record Empty(TransactionAnnotation annotation, Permits permits) implements Boundary, Transaction {
+    private record Empty(@Nullable TransactionAnnotation annotation, Permits permits) implements Boundary, Transaction {
 
         @Override
         public Transaction begin(String child) {
@@ -113,7 +118,7 @@ public final class TransactionsWithoutSql implements Transactions {
 
         @Override
         public boolean mustRollBack(@Nullable Throwable failure) {
-            return failure != null && annotation.rollsBackOn(failure);
+            return failure != null && annotation != null && annotation.rollsBackOn(failure);
         }
 
         @Override

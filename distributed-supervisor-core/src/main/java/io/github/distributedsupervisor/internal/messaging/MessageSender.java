@@ -1,0 +1,204 @@
+package io.github.distributedsupervisor.internal.messaging;
+
+import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.child.Observing;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.host.ChildHost;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.spi.MessageObserver;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
+public record MessageSender(Parts parts, Duration delay) implements DurableMessages {
+
+    private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
+
+    /** @param observing null without an observer */
+    public record Parts(
+            NodeContext context,
+            ChildTypes types,
+            ChildHost host,
+            CallerContexts contexts,
+            @Nullable Observing observing,
+            MessageTable table,
+            MessageHints hints) {}
+
+    @Override
+    public DurableMessages after(Duration newDelay) {
+        if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
+            throw new IllegalArgumentException(
+                    "the delay of a message must be from zero to 100 years, but is " + newDelay);
+        }
+        return new MessageSender(parts, newDelay);
+    }
+
+    @Override
+    public <T> T to(String type, String id, Class<T> api) {
+        String receiver = EntityName.of(type, id);
+        requireReceiver(type, api);
+        return api.cast(Proxy.newProxyInstance(
+                api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
+                    if (method.getDeclaringClass() != Object.class) {
+                        send(receiver, method, arguments == null ? new Object[0] : arguments);
+                        return null;
+                    }
+                    return switch (method.getName()) {
+                        case "equals" -> isSame(proxy, arguments[0]);
+                        case "hashCode" -> System.identityHashCode(proxy);
+                        default -> "messages to " + receiver;
+                    };
+                }));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    private static boolean isSame(Object proxy, @Nullable Object other) {
+        return proxy == other;
+    }
+
+    /** A node that lacks the class can only tell whether another node has the type. */
+    private void requireReceiver(String type, Class<?> api) {
+        if (!api.isInterface()) {
+            throw new IllegalArgumentException(
+                    api.getName() + " is no interface; send a message through an interface of the child");
+        }
+        ClusterView view = parts.context().directory().view();
+        if (!parts.types().knows(type) && view.nodesFor(type).isEmpty()) {
+            throw new UnknownChildTypeException(
+                    type,
+                    "nothing was sent, because no node knows the child type '" + type + "'; this one knows "
+                            + parts.types().known());
+        }
+        parts.types().classOf(type).ifPresent(receiver -> {
+            if (!DurableClasses.isTransactional(receiver)) {
+                throw new IllegalArgumentException("children of the type '" + type
+                        + "' cannot receive durable messages, because " + receiver.getName()
+                        + " is not transactional. Annotate it with @Durable(transactional = true)");
+            }
+            if (!api.isAssignableFrom(receiver)) {
+                throw new IllegalArgumentException(
+                        "children of the type '" + type + "' cannot receive these messages, because "
+                                + receiver.getName() + " does not implement " + api.getName());
+            }
+        });
+    }
+
+    private void send(String receiver, Method method, @Nullable Object[] arguments) {
+        String signature = ChildMethods.signatureOf(method);
+        if (method.getReturnType() != void.class) {
+            throw new IllegalArgumentException(
+                    signature + " cannot be sent to child '" + receiver + "' as a durable message, because"
+                            + " it has a result, which nobody would get. Only void methods can");
+        }
+        requireSender(receiver);
+        byte[] encoded = encode(receiver, signature, arguments);
+        Map<String, String> context = parts.contexts().capture(receiver);
+        MessageObserver.Sending sending = observe(receiver, signature);
+        try {
+            Map<String, String> headers = Messenger.merged(sending == null ? Map.of() : sending.headers(), context);
+            insert(new MessageTable.NewMessage(
+                    receiver,
+                    parts.context().time().epochMillis() + delay.toMillis(),
+                    !delay.isZero(),
+                    new MessageContent(UUID.randomUUID(), signature, headers, encoded).toBytes()));
+        } catch (RuntimeException e) {
+            ended(sending, e);
+            throw e;
+        }
+        ended(sending, null);
+    }
+
+    /** The state of another child could be lost after the message is committed. Jobs and listeners have none. */
+    private void requireSender(String receiver) {
+        List<String> running = CurrentChild.waiting();
+        HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
+                ? null
+                : parts.host().find(running.get(running.size() - 1));
+        if (sender != null && !parts.types().isUrgent(sender.record().spec().type())) {
+            throw new IllegalStateException(
+                    "child '" + sender.name + "' cannot send a durable message to child '" + receiver
+                            + "', because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
+                            + " and send from a method or a run, not from onStart or onStop");
+        }
+    }
+
+    private byte[] encode(String receiver, String signature, @Nullable Object[] arguments) {
+        byte[] encoded;
+        try {
+            encoded = parts.types().codec().encode(arguments);
+            if (arguments.length > 0) {
+                parts.types().codec().decode(encoded); // it is kept, so it must be readable
+            }
+        } catch (MessageTooLargeException e) {
+            throw e;
+        } catch (InvalidMessageException e) {
+            throw new InvalidMessageException(
+                    "an argument of " + signature + " cannot be sent to child '" + receiver + "': " + e.getMessage(),
+                    e);
+        }
+        return parts.context().settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
+    }
+
+    private void insert(MessageTable.NewMessage message) {
+        parts.hints().inUse();
+        Runnable committed = message.delayed() ? () -> {} : () -> parts.hints().hint(message.receiver());
+        List<Runnable> ofTurn = CurrentChild.outgoing();
+        if (ofTurn != null && CurrentChild.transaction() == InTransaction.NO) {
+            insertWithTurn(message, committed, ofTurn);
+        } else if (!parts.table().insertInTransaction(message, committed)) {
+            parts.table().insert(message);
+            committed.run();
+        }
+    }
+
+    private void insertWithTurn(MessageTable.NewMessage message, Runnable committed, List<Runnable> ofTurn) {
+        if (parts.table().hasTransaction(message.receiver())) {
+            throw new IllegalStateException(
+                    "nothing was sent to child '" + message.receiver()
+                            + "', because the transaction of the sender is not that of"
+                            + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
+        }
+        ofTurn.add(() -> {
+            if (!parts.table().insertInTransaction(message, committed)) {
+                throw new IllegalStateException(
+                        "the turn has no transaction for its message to '" + message.receiver() + "'");
+            }
+        });
+    }
+
+    private MessageObserver.@Nullable Sending observe(String receiver, String signature) {
+        Observing observing = parts.observing();
+        return observing == null
+                ? null
+                : observing.sending(
+                        receiver,
+                        Envelope.Kind.INVOKE_CAST,
+                        Payload.ofCall(new Object[] {signature}, parts.types().codec()));
+    }
+
+    private static void ended(MessageObserver.@Nullable Sending sending, @Nullable Throwable failure) {
+        if (sending != null) {
+            sending.ended(failure);
+        }
+    }
+}

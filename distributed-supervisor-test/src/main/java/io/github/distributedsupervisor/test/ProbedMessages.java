@@ -1,0 +1,132 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
+import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
+import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The durable messages that a child which is tested alone sends and receives. */
+final class ProbedMessages {
+
+    static final String NO_SUPERVISOR =
+            "a child that is tested alone has no supervisor; give it what it needs of one by its"
+                    + " constructor, or use @SupervisorClusterTest";
+
+    /** Has the messages to the child. */
+    final MemoryMessages table;
+
+    private final List<SentMessage> sent = new ArrayList<>();
+    private final MessageCodec codec;
+    private final Time time;
+
+    ProbedMessages(MessageCodec codec, Time time) {
+        MessageRows rows = new MessageRows();
+        TransactionsWithoutSql transactions = new TransactionsWithoutSql();
+        this.table = new MemoryMessages(() -> rows, () -> transactions, MemoryMessages.USUAL);
+        this.codec = codec;
+        this.time = time;
+    }
+
+    List<SentMessage> sent() {
+        return List.copyOf(sent);
+    }
+
+    /** A supervisor that has nothing but {@code messages()}. */
+    DistributedSupervisor supervisor() {
+        return (DistributedSupervisor) Proxy.newProxyInstance(
+                DistributedSupervisor.class.getClassLoader(),
+                new Class<?>[] {DistributedSupervisor.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("messages")) {
+                        return new Sender(Duration.ZERO);
+                    }
+                    throw new IllegalStateException(NO_SUPERVISOR);
+                });
+    }
+
+    private final class Sender implements DurableMessages {
+        private final Duration delay;
+
+        Sender(Duration delay) {
+            this.delay = delay;
+        }
+
+        @Override
+        public DurableMessages after(Duration newDelay) {
+            if (newDelay.isNegative()) {
+                throw new IllegalArgumentException("the delay of a message must not be negative, but is " + newDelay);
+            }
+            return new Sender(newDelay);
+        }
+
+        @Override
+        public <T> T to(String type, String id, Class<T> api) {
+            String receiver = EntityName.of(type, id);
+            return proxy(api, (method, arguments) -> {
+                List<Runnable> ofTurn = CurrentChild.outgoing();
+                if (ofTurn == null) {
+                    throw new IllegalStateException("a child can send a durable message, such as this one to '"
+                            + receiver + "', only from a method or a run, not from onStart or onStop");
+                }
+                List<@Nullable Object> copies = Collections.unmodifiableList(
+                        Arrays.asList((Object[]) Objects.requireNonNull(codec.decode(arguments))));
+                SentMessage message = new SentMessage(type, id, method.getName(), copies, delay);
+                ofTurn.add(() -> MemoryTransactions.whenTurnCommits(() -> sent.add(message)));
+            });
+        }
+    }
+
+    /** A proxy whose methods each insert a message to the child, and then run an action. */
+    <T> T to(String child, Class<T> api, Runnable then) {
+        return proxy(api, (method, arguments) -> {
+            MessageContent content =
+                    new MessageContent(UUID.randomUUID(), ChildMethods.signatureOf(method), Map.of(), arguments);
+            table.insert(new MessageTable.NewMessage(child, time.epochMillis(), false, content.toBytes()));
+            then.run();
+        });
+    }
+
+    /** Whether the child has a message that it may try now. */
+    boolean anyDue() {
+        return table.heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
+    }
+
+    /** @param send gets the encoded arguments */
+    private <T> T proxy(Class<T> api, BiConsumer<Method, byte[]> send) {
+        Object identity = new Object();
+        return api.cast(Proxy.newProxyInstance(
+                api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
+                    if (method.getDeclaringClass() == Object.class) {
+                        return method.invoke(identity, arguments);
+                    }
+                    if (method.getReturnType() != void.class) {
+                        throw new IllegalArgumentException(
+                                method.getName() + " cannot be sent as a durable message, because it has a"
+                                        + " result, which nobody would get. Only void methods can");
+                    }
+                    send.accept(method, codec.encode(arguments == null ? new Object[0] : arguments));
+                    return null;
+                }));
+    }
+}
