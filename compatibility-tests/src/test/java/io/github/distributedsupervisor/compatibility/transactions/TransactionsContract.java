@@ -321,9 +321,7 @@ abstract class TransactionsContract {
 
     @Test
     void swallowedExceptionOfAServiceIsNoSuccess() {
-        Step.always(
-                key,
-                (services, context) -> catchThrowable(() -> services.inTransaction(() -> crash(services, context))));
+        Step.always(key, (services, context) -> swallow(() -> services.inTransaction(() -> crash(services, context))));
 
         assertTakenBack("rollback-only");
     }
@@ -332,7 +330,7 @@ abstract class TransactionsContract {
     void swallowedExceptionOfSqlIsNoSuccess() {
         Step.always(
                 key,
-                (services, context) -> catchThrowable(
+                (services, context) -> swallow(
                         () -> services.jdbc().sql("select 1 / 0").query().singleValue()));
 
         assertTakenBack("transaction is aborted");
@@ -342,7 +340,7 @@ abstract class TransactionsContract {
     void swallowedExceptionOfAFlushIsNoSuccess() {
         Step.always(
                 key,
-                (services, context) -> catchThrowable(() ->
+                (services, context) -> swallow(() ->
                         services.bean(Vouchers.class).saveAllAndFlush(List.of(new Voucher(id), new Voucher(id)))));
 
         assertTakenBack("rollback-only");
@@ -381,7 +379,7 @@ abstract class TransactionsContract {
 
         Step.once(key, (services, context) -> {
             services.inNewTransaction(() -> services.note(id, "attempt"));
-            catchThrowable(() -> services.inNewTransaction(
+            swallow(() -> services.inNewTransaction(
                     () -> services.bean(Vouchers.class).saveAll(List.of(new Voucher(id), new Voucher(id)))));
         });
         assertThat(account.deposit(key, 20)).isEqualTo(120);
@@ -603,6 +601,10 @@ abstract class TransactionsContract {
     private long stockOf(String article) {
         return Long.parseLong(
                 shop.column("select stock from article where id = ?", article).get(0));
+    }
+
+    private static void swallow(Runnable failing) {
+        assertThatThrownBy(failing::run).isInstanceOf(RuntimeException.class);
     }
 
     private static void takeOne(Services services, String article) {
