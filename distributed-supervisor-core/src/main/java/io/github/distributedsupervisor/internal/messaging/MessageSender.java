@@ -34,7 +34,7 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
-    /** @param observing null without an observer */
+    /** What all senders of a node share. {@code observing} is null without an observer. */
     public record Parts(
             NodeContext context,
             ChildTypes types,

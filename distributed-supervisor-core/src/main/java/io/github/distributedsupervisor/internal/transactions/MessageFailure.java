@@ -27,7 +27,7 @@ public record MessageFailure(int attempts, long retryAt, String cause) {
     /** Its method has crashed, or has asked for a repetition. */
     public static MessageFailure ofAttempt(StoredMessage message, String cause, Retries retries, long now) {
         int attempts = message.attempts() + 1;
-        double delay = Math.min(retries.longestMillis(), retries.firstMillis() * Math.pow(2, attempts - 1.0));
+        double delay = Math.min((double) retries.longestMillis(), retries.firstMillis() * Math.pow(2, attempts - 1.0));
         return new MessageFailure(attempts, attempts >= retries.attempts() ? NEVER : now + (long) delay, cause);
     }
 

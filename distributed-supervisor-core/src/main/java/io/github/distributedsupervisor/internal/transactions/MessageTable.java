@@ -12,7 +12,7 @@ public interface MessageTable {
     /** The size of a batch, unless it is one message. */
     int BATCH_BYTES = 65_536;
 
-    /** @param delayed whether it waits until {@code dueSince} */
+    /** A message that is being sent. A delayed one waits until {@code dueSince}. */
     @SuppressWarnings("ArrayRecordComponent") // messages are not compared
     record NewMessage(String receiver, long dueSince, boolean delayed, byte[] content) {}
 
