@@ -7,8 +7,11 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,6 +23,7 @@ import org.springframework.web.client.RestClient;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
             "accounts.passivate-after=1s",
+            "accounts.notifications.expire-after=1s",
             "spring.datasource.url=jdbc:h2:mem:accounts",
             "distributed-supervisor.cluster.port=22900"
         })
@@ -57,7 +61,7 @@ class AccountsApplicationTest {
     private void awaitBalance(String id, long balance) {
         await().untilAsserted(
                         () -> assertThat(client.get().uri("{id}", id).retrieve().body(Account.Statement.class))
-                                .isEqualTo(new Account.Statement(id, balance, 0)));
+                                .isEqualTo(new Account.Statement(id, balance)));
         assertThat(bookingsOf(id).stream().mapToLong(Long::longValue).sum()).isEqualTo(balance);
     }
 
@@ -129,11 +133,16 @@ class AccountsApplicationTest {
     }
 
     @Test
-    void paymentThatArrivesTwiceCountsOnce() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void receiverIsNotifiedByAChildThatThenExpires(CapturedOutput output) {
+        open("tom", 10);
         open("kiosk", 1);
-        Account kiosk = supervisor.entity(Account.TYPE, "kiosk", Account.class);
-        List.of("ann", "ann", "bob").forEach(from -> kiosk.receive(from, List.of(new Account.Payment(1, "kiosk", 5))));
-        assertThat(kiosk.lastReceived("bob").join()).isEqualTo(1);
-        awaitBalance("kiosk", 11);
+
+        assertThat(post("tom/transfers?to=kiosk&amount=5", "a")).startsWith("200");
+
+        await().untilAsserted(() -> assertThat(output).containsOnlyOnce("To kiosk: tom has sent you 5 cents"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> supervisor.whereis("notifications:kiosk").isEmpty());
+        assertThat(supervisor.operations().messages().backlog().due()).isZero();
     }
 }

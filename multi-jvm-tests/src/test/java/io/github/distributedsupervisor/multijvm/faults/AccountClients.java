@@ -118,14 +118,14 @@ final class AccountClients {
     }
 
     private String audit() {
-        long underWay = 0;
+
         long created = 0;
         int wrong = 0;
         JsonMapper json = new JsonMapper();
         for (int account = 0; account < ACCOUNTS; account++) {
             JsonNode statement = json.readTree(retry("GET", "a" + account, null));
             long difference = statement.get("balance").asLong() - expected.get(account);
-            underWay += statement.get("underWay").asLong();
+
             created += difference;
             wrong += difference == 0 ? 0 : 1;
         }
@@ -134,8 +134,7 @@ final class AccountClients {
             int account = Integer.parseInt(listed.get("id").asString().substring(1));
             wrongInList -= listed.get("balance").asLong() == expected.get(account) ? 1 : 0;
         }
-        return "under_way=" + underWay + " created=" + created + " wrong_accounts=" + wrong + " wrong_in_list="
-                + wrongInList;
+        return "created=" + created + " wrong_accounts=" + wrong + " wrong_in_list=" + wrongInList;
     }
 
     /** Gives up on a request sooner than the replica does, so that repetitions also meet calls that are still open. */

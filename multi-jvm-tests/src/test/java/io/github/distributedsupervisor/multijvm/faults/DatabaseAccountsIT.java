@@ -105,10 +105,12 @@ class DatabaseAccountsIT {
         return statuses;
     }
 
-    /** The second reading follows one without payments under way, so nothing changes during it. */
+    /** Nothing changes once all messages have arrived. */
     private void awaitAudit() throws IOException, InterruptedException {
-        await().atMost(PATIENCE).until(() -> ask("audit 0"), line -> line.startsWith("under_way=0 "));
-        assertThat(ask("audit 0")).isEqualTo("under_way=0 created=0 wrong_accounts=0 wrong_in_list=0");
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> database.number("select count(*) from supervised_message") == 0);
+        assertThat(ask("audit 0")).isEqualTo("created=0  wrong_accounts=0 wrong_in_list=0");
         assertThat("bookings=" + database.number("select count(*) from booking"))
                 .isEqualTo(ask("bookings 0"));
     }
@@ -131,6 +133,7 @@ class DatabaseAccountsIT {
                         "com.example.accounts.AccountsApplication",
                         "--spring.profiles.active=postgresql",
                         "--spring.datasource.url=" + database.url(),
+                        "--logging.level.com.example.accounts=warn",
                         "--server.address=" + network.address(replica),
                         "--management.endpoints.web.exposure.include=supervisor",
                         "--distributed-supervisor.node-name=replica-" + replica,
