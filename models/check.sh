@@ -79,4 +79,11 @@ check fails RESTORES=1 WRITE_BACK     # the saves of a transactional child do
 check fails RESTORES=1 FIXED_LEAP     # a take after a restore repeats the revisions of a lost one
 check fails ENTRY_CONTENT             # a take continues from the entry of a child that was let go, whatever change the row has
 check fails LET_GO=1                  # that entry has the revision of a late commit
+
+cp "$models/messages.pml" model.pml
+check holds PLAIN
+check fails CURSOR                    # the receiver reads only ids above its last one
+check fails HINT_CARRIES_MESSAGE      # a message is delivered without reading the table
+check fails PASS_FAILED               # later messages pass one that has failed
+check fails DELETE_LATER              # the message is deleted after the commit
 exit $wrong
