@@ -49,7 +49,7 @@ public final class TransactionBenchmark {
         database.execute(
                 "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL)");
         database.execute("INSERT INTO account SELECT 'plain-' || generate_series(0, 15), 0");
-        ApplicationContext context = start();
+        ApplicationContext context = start(Application.class, PROFILE);
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
         LockedAccounts locked = context.getBean(LockedAccounts.class);
         List<Account> children = IntStream.range(0, 16)
@@ -80,9 +80,9 @@ public final class TransactionBenchmark {
         HostProcess.end();
     }
 
-    private static ApplicationContext start() {
-        return new SpringApplicationBuilder(Application.class)
-                .profiles(PROFILE)
+    static ApplicationContext start(Class<?> application, String profile) {
+        return new SpringApplicationBuilder(application)
+                .profiles(profile)
                 .properties(
                         "spring.main.banner-mode=off",
                         "logging.config=classpath:logback-warnings.xml",
