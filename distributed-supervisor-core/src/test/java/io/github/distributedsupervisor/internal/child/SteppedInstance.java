@@ -16,13 +16,15 @@ public final class SteppedInstance implements ChildThread.Steps {
 
     private static final Executor NO_THREAD = task -> {};
 
-    private final ChildThread thread = new ChildThread(new ChildThreads(NO_THREAD, NO_THREAD, false), this);
+    private final ChildThread thread = new ChildThread(new ChildThreads(this::wakeThread, NO_THREAD, false), this);
     private final Mailbox mailbox;
     private final ProcessServices services;
     private final OwnerLink owner;
     private final Ending ending;
     private final ChildInstance instance;
     private final Executor afterWait;
+    private final ChildTimers timers;
+    private Runnable wake = () -> {};
 
     /** @param afterWait runs what follows a wait */
     public SteppedInstance(
@@ -32,36 +34,44 @@ public final class SteppedInstance implements ChildThread.Steps {
         this.afterWait = afterWait;
         this.owner = new OwnerLink(process);
         this.ending = new Ending(process.name(), services.fatal());
+        this.timers = new ChildTimers(services.timer(), () -> wake.run());
         ChildObject child = new ChildObject(process.name(), maker, ending);
         this.instance = new ChildInstance(
-                new InstanceParts(child, ending, owner, thread, mailbox, services),
-                new ChildTimers(services.timer(), () -> {}),
-                Invoker.PLAIN);
+                new InstanceParts(child, ending, owner, thread, mailbox, services), timers, Invoker.PLAIN);
     }
 
-    /** Starts the child. The action runs whenever a message has arrived. */
-    public void start(byte @Nullable [] state, ProcessOwner host, Runnable onMessage) {
+    /** Starts the child, and returns why it may not start yet, or null. The action runs whenever there may be a turn. */
+    public @Nullable Throwable start(byte @Nullable [] state, ProcessOwner host, Runnable onTurn) {
         owner.connect(host);
-        mailbox.setConsumer(onMessage);
-        step(() -> {
-            Throwable failure = instance.start(state);
-            if (failure != null) {
-                throw new IllegalStateException("the instance did not start", failure);
-            }
-        });
+        mailbox.setConsumer(onTurn);
+        wake = onTurn;
+        Throwable[] failure = new Throwable[1];
+        step(() -> failure[0] = instance.start(state));
+        if (failure[0] != null && ending.kind() != Crash.SETBACK) {
+            throw new IllegalStateException("the instance did not start", failure[0]);
+        }
+        return failure[0];
     }
 
     public boolean hasMessage() {
-        return mailbox.hasNext();
+        return !instance.turns.waitForTransaction() && (timers.anyDue() || mailbox.hasNext());
     }
 
-    public void handleMessage() {
+    /** Takes the next run or message out of its queue, and returns its turn. */
+    public Runnable nextTurn() {
+        Work due = timers.anyDue() ? timers.takeNext() : null;
+        if (due != null) {
+            return () -> step(() -> instance.turns.take(due));
+        }
         Delivery delivery = mailbox.poll();
         if (delivery != null && delivery.isExpired(services.time().nanos())) {
-            delivery.reply(Reply.Refused.NOT_HERE);
-        } else if (delivery != null) {
-            step(() -> instance.handle(delivery));
+            return () -> delivery.reply(Reply.Refused.NOT_HERE);
         }
+        return delivery == null ? () -> {} : () -> step(() -> instance.handle(delivery));
+    }
+
+    public void queue(RunningChild.DueRun run) {
+        timers.now(() -> instance.workFor(run));
     }
 
     public void run(RunningChild.DueRun run) {
@@ -86,6 +96,14 @@ public final class SteppedInstance implements ChildThread.Steps {
 
     public @Nullable Throwable failure() {
         return ending.failure();
+    }
+
+    public boolean isTransactional() {
+        return instance.turns.areTransactional();
+    }
+
+    public Crash crash() {
+        return ending.kind();
     }
 
     public boolean isSaving() {
@@ -142,8 +160,22 @@ public final class SteppedInstance implements ChildThread.Steps {
         }
     }
 
+    /** Only a transactional child gets orders, which end its wait for the writes of its host. */
+    private void wakeThread(Runnable task) {
+        if (isTransactional()) {
+            afterWait.execute(task);
+        }
+    }
+
     @Override
-    public void runSteps(boolean watched) {}
+    public void runSteps(boolean watched) {
+        for (Runnable order = thread.orders().poll();
+                order != null;
+                order = thread.orders().poll()) {
+            order.run();
+        }
+        wake.run();
+    }
 
     @Override
     public boolean anyLeft() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Turn}, so the referee can tell exactly which turn was saved.
  */
 @Durable
-final class Account implements Child, Stateful<Long>, AccountCalls {
+class Account implements Child, Stateful<Long>, AccountCalls {
 
     /** Begins with an on-demand type. */
     static final String NAME = SimulatedClients.TYPE + ":account";
@@ -49,6 +49,14 @@ final class Account implements Child, Stateful<Long>, AccountCalls {
         this.referee = simulation.referee.turns;
         this.process = process;
         this.last = first;
+    }
+
+    /** Each of its turns also inserts itself into the {@link SimulatedTable}. */
+    @Durable(transactional = true)
+    static final class Transactional extends Account {
+        Transactional(Simulation simulation, SimulatedProcess process, Turn first) {
+            super(simulation, process, first);
+        }
     }
 
     Turn lastTurn() {

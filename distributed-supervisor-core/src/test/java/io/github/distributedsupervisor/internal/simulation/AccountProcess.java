@@ -1,9 +1,12 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
@@ -13,6 +16,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,8 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     private final Simulation simulation;
     private final SteppedInstance instance;
     private Account account;
+    private @Nullable Throwable failureOfStart;
+    private boolean inMethod;
 
     AccountProcess(ChildRecord record, Mailbox mailbox, SimulatedNode node, Simulation simulation) {
         super(record, node, simulation);
@@ -36,7 +42,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
                 SizeLimits.NONE,
                 node.time(),
                 () -> null,
-                () -> null,
+                () -> new SupervisorNode(node.id(), node.process(), "", true, false, null),
                 name -> null,
                 error -> {},
                 node.process(),
@@ -62,11 +68,20 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
 
     @Override
     void begins(byte @Nullable [] state, ProcessOwner owner) {
-        account = new Account(simulation, this, simulation.referee.turns.begins(this, state, owner.reminders(this)));
-        instance.start(
+        TurnReferee.Turn first = simulation.referee.turns.begins(this, state, owner.reminders(this));
+        account = simulation.transactional
+                ? new Account.Transactional(simulation, this, first)
+                : new Account(simulation, this, first);
+        failureOfStart = instance.start(
                 simulation.uses(Mitigation.RECEIPTS_RESTORED) ? state : Receipts.stateIn(state),
                 simulation.usesAll() ? owner : new WeakOwner(owner, simulation),
                 () -> node().after(0, this::handle));
+    }
+
+    @Override
+    @Nullable
+    Throwable failureOfStart() {
+        return failureOfStart;
     }
 
     @Override
@@ -77,17 +92,49 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     @Override
     void handleMessage() {
         if (instance.hasMessage()) {
-            takeTurn(instance::handleMessage);
+            takeTurn(instance.nextTurn());
         }
     }
 
     @Override
     void runNow(DueRun run) {
-        takeTurn(() -> instance.run(run));
+        if (simulation.transactional) {
+            instance.queue(run);
+        } else {
+            takeTurn(() -> instance.run(run));
+        }
     }
 
     private void takeTurn(Runnable turn) {
         simulation.referee.handles(this);
+        if (simulation.transactional) {
+            takeAfterMethod(turn);
+        } else {
+            takeNow(turn);
+        }
+    }
+
+    /**
+     * A method takes time, in which the node may be paused or replaced. Nobody sees its SQL before the commit, so the whole
+     * turn can happen at its end, without another look at the lease. If the host is writing then, the turn is put back.
+     */
+    private void takeAfterMethod(Runnable turn) {
+        CompletableFuture<Checkpoint> done = new CompletableFuture<>();
+        busyUntil(done);
+        inMethod = true;
+        boolean slow = !simulation.calm() && simulation.chance(5);
+        node().after(slow ? simulation.between(100, 8_000) : simulation.between(1, 20), () -> {
+            inMethod = false;
+            takeNow(turn);
+            done.complete(Checkpoint.STORED);
+        });
+    }
+
+    boolean isInMethod() {
+        return inMethod;
+    }
+
+    private void takeNow(Runnable turn) {
         turn.run();
         StopReason end = instance.ownEnd();
         if (end == StopReason.CRASHED && !simulation.uses(Mitigation.CRASH_TAKES_BACK)) {
@@ -130,6 +177,16 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     @Override
     public boolean isDurable() {
         return true;
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return instance.isTransactional();
+    }
+
+    @Override
+    public Crash crash() {
+        return instance.isTransactional() ? instance.crash() : super.crash();
     }
 
     @Override

@@ -87,7 +87,13 @@ public enum Mitigation {
     MARK_WITH_ALL(Mode.ROWS, null, "the list is marked only when all its nodes are ready"),
     MARK_AFTER_WAIT(Mode.ROWS, null, "the list is not marked while a dropped node may have a lease"),
     MARK_WHEN_SAVED(Mode.ROWS, null, "the list is marked only when the rows have all entries"),
-    OLD_STAYS_OUT(Mode.ROWS, null, "a node that keeps its records in memory is not added to a marked list");
+    OLD_STAYS_OUT(Mode.ROWS, null, "a node that keeps its records in memory is not added to a marked list"),
+    COMMIT_OWNS_ROW(Mode.ROWS, null, "a transaction commits only if the row is as its host has confirmed it last"),
+    UNKNOWN_ENDS_WRITES(Mode.ROWS, null, "after an unknown commit, the host writes nothing more"),
+    SAVE_FOLLOWS_ROW(Mode.ROWS, null, "the save of a transactional child replaces no older row");
+
+    /** {@link TransactionRulesTest} has their scripts. */
+    static final Set<Mitigation> OF_TRANSACTIONS = Set.of(COMMIT_OWNS_ROW, UNKNOWN_ENDS_WRITES, SAVE_FOLLOWS_ROW);
 
     final Mode mode;
     /**

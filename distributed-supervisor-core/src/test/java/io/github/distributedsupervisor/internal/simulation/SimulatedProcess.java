@@ -138,6 +138,11 @@ class SimulatedProcess implements RunningChild {
         handled = Math.max(handled, state == null ? 0 : ByteBuffer.wrap(state).getLong());
     }
 
+    @Nullable
+    Throwable failureOfStart() {
+        return null;
+    }
+
     private void begin() {
         if (stopping || over) {
             return;
@@ -157,9 +162,9 @@ class SimulatedProcess implements RunningChild {
         node.after(duration, () -> {
             if (name.equals(SimulatedClients.POISON) && simulation.scenario.hasPoison()) {
                 simulation.faults.killedByChild(node);
-            } else if (fails) {
+            } else if (fails || failureOfStart() != null) {
                 end();
-                owner.failedToStart(this, CRASH);
+                owner.failedToStart(this, fails ? CRASH : failureOfStart());
             } else {
                 owner.started(this);
             }
@@ -237,6 +242,11 @@ class SimulatedProcess implements RunningChild {
 
     final void busyFor(long millis) {
         busyUntil = simulation.now() + millis;
+    }
+
+    /** Nothing else happens to the child until that is complete. */
+    final void busyUntil(CompletableFuture<Checkpoint> done) {
+        checkpoint = done;
     }
 
     private boolean isBusy() {

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.group.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,19 +15,26 @@ final class SimulatedRows extends MemoryRows {
 
     private final SimulatedNode node;
     private final Simulation simulation;
+    private final Transactions transactions;
     private Group listAtBeginning = Group.NONE;
 
     SimulatedRows(SimulatedNode node, Simulation simulation, SimulatedDatabase.Client client) {
         super(node.groupId(), client);
         this.node = node;
         this.simulation = simulation;
+        this.transactions = new SimulatedTransactions(simulation, client);
+    }
+
+    @Override
+    public Transactions transactions() {
+        return transactions;
     }
 
     @Override
     public List<Boolean> save(List<Row> rows) {
         rows.forEach(row ->
                 simulation.unrest.access(Unrest.Access.STORE_WRITE, row.child().name()));
-        List<Boolean> saved = change(() -> super.save(rows));
+        List<Boolean> saved = change(rows, () -> super.save(rows));
         return simulation.uses(Mitigation.ROW_CONFIRMS) ? saved : Collections.nCopies(rows.size(), true);
     }
 
@@ -34,14 +42,16 @@ final class SimulatedRows extends MemoryRows {
     public List<Boolean> take(List<Take> takes) {
         takes.forEach(take -> simulation.unrest.access(
                 Unrest.Access.STORE_WRITE, take.row().child().name()));
-        return change(() -> super.take(takes));
+        return change(takes.stream().map(Take::row).toList(), () -> super.take(takes));
     }
 
-    private List<Boolean> change(Supplier<List<Boolean>> statement) {
+    private List<Boolean> change(List<Row> rows, Supplier<List<Boolean>> statement) {
         continues(Group.NONE); // fails without a connection
+        simulation.table.mayTimeOut(rows);
         Group list = simulation.database.row();
         Supplier<List<Boolean>> commit = () -> {
             listAtBeginning = list;
+            simulation.table.awaitLockOf(rows);
             return statement.get();
         };
         int luck = simulation.calm() ? 100 : simulation.random.nextInt(100);
@@ -58,6 +68,11 @@ final class SimulatedRows extends MemoryRows {
 
     @Override
     protected boolean maySave(Row row, @Nullable Version present) {
+        if (present != null
+                && !simulation.uses(Mitigation.SAVE_FOLLOWS_ROW)
+                && present.revision() < row.lowestRevision()) {
+            return true;
+        }
         return super.maySave(row, present)
                 || (present == null
                         ? !simulation.uses(Mitigation.SAVE_NEVER_INSERTS)
@@ -83,7 +98,9 @@ final class SimulatedRows extends MemoryRows {
                 row.child().phase(),
                 row.child().incarnation(),
                 row.child().revision());
-        return super.write(tables, row);
+        boolean written = super.write(tables, row);
+        simulation.table.written(row.child().name());
+        return written;
     }
 
     @Override

@@ -83,6 +83,14 @@ final class Simulation {
     /** Whether the first process keeps its records in memory, until it is replaced. */
     boolean updates;
 
+    /** Whether the account is transactional. */
+    final boolean transactional;
+
+    final SimulatedTable table = new SimulatedTable(this);
+
+    /** What a script wants to become of the next commits. */
+    final Deque<SimulatedTransactions.Fate> nextCommits = new ArrayDeque<>();
+
     final Scenario scenario;
     final List<String> names;
     /** The store of all nodes; null for none. */
@@ -157,6 +165,8 @@ final class Simulation {
             leases = List.of(LEASE);
         }
         this.off = off;
+        this.transactional =
+                mode == Mode.ROWS && Math.abs(seed) / 10 % 2 == 1 && Mitigation.OF_TRANSACTIONS.containsAll(off);
         this.traced = traced;
         this.network = new SimulatedNetwork(this);
         this.grid = new SimulatedGrid(this);

@@ -38,6 +38,7 @@ class SimulationTest {
     private static final class Totals {
         final LongAdder starts = new LongAdder();
         final LongAdder answers = new LongAdder();
+        final LongAdder unknownCommits = new LongAdder();
     }
 
     /** The simulated faults would log too many warnings. */
@@ -68,6 +69,11 @@ class SimulationTest {
                 + totals.starts.sum() + " answers=" + totals.answers.sum() + " broken=0");
         assertThat(totals.starts.sum()).as("the simulation does something").isGreaterThan(10L * SEEDS);
         assertThat(totals.answers.sum()).as("the account answers calls").isGreaterThan(5L * SEEDS);
+        if (mode == Mode.ROWS) {
+            assertThat(totals.unknownCommits.sum())
+                    .as("commits with an unknown outcome")
+                    .isGreaterThan(SEEDS / 4);
+        }
     }
 
     @ParameterizedTest
@@ -148,6 +154,7 @@ class SimulationTest {
             simulation.run();
             totals.starts.add(simulation.referee.starts());
             totals.answers.add(simulation.referee.turns.answers());
+            totals.unknownCommits.add(simulation.table.unknownCommits());
             return false;
         } catch (Simulation.Violation e) {
             return true;

@@ -46,7 +46,7 @@ final class TurnReferee {
 
         boolean crashed;
 
-        private final @Nullable Turn before;
+        final @Nullable Turn before;
         private final long life;
         private final BitSet keys;
         private boolean closes;
@@ -60,6 +60,13 @@ final class TurnReferee {
             this.life = before == null ? number : before.life;
             this.due = before == null ? null : before.due;
             this.keys = keys;
+        }
+
+        /** Empty for the run of a reminder. */
+        BitSet ownKey() {
+            BitSet own = (BitSet) keys.clone();
+            own.andNot(Objects.requireNonNull(before).keys);
+            return own;
         }
 
         void closes() {
@@ -141,6 +148,13 @@ final class TurnReferee {
         return turn;
     }
 
+    /** Null when there is no state. */
+    @Nullable
+    Turn turnIn(byte @Nullable [] saved) {
+        byte[] state = Receipts.stateIn(saved);
+        return state == null ? null : turn(numberIn(state));
+    }
+
     private static long numberIn(byte[] state) {
         return (Long) Account.CODEC.decode(Arrays.copyOfRange(state, Integer.BYTES, state.length));
     }
@@ -164,13 +178,14 @@ final class TurnReferee {
     }
 
     /** The time of the cluster leaps when a node that is ahead has begun alone. */
-    private boolean mayHaveExpired(int key) {
+    boolean mayHaveExpired(int key) {
         return simulation.nodes().stream().anyMatch(node -> node.time().epochMillis() >= keptUntil.get(key));
     }
 
     /** As for checkpoints. In the database mode, the answers of a durable child wait until its change is stored. */
     private boolean mayHaveLostAnswers() {
         return simulation.referee.hasTwoSides()
+                || simulation.table.wentBack()
                 || (!simulation.mode.hasDatabase() && simulation.referee.hasLostAllCopies(Account.NAME));
     }
 
@@ -197,7 +212,9 @@ final class TurnReferee {
         Turn turn = add(before, (BitSet) before.keys.clone());
         if (requestKey != null) {
             int key = Integer.parseInt(requestKey);
-            boolean again = before.keys.get(key) || (answeredKeys.get(key) && !mayHaveLostAnswers());
+            // the transaction of a replaced instance has no effect, as the table checks
+            boolean again = before.keys.get(key)
+                    || (answeredKeys.get(key) && !mayHaveLostAnswers() && !simulation.transactional);
             check(
                     !again || mayHaveExpired(key),
                     "a key takes effect twice",

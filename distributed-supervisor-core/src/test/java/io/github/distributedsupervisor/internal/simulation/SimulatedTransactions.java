@@ -1,0 +1,132 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The transactions of one node, in which all turns of a transactional {@link Account} run. Their commits go wrong in each way. */
+final class SimulatedTransactions implements Transactions {
+
+    /** What becomes of a commit. */
+    enum Fate {
+        COMMITTED,
+        /** Refused because of another transaction. */
+        CONFLICT,
+        /** Refused because of a deferred constraint, which is a crash. */
+        VIOLATION,
+        LOST,
+        ANSWER_LOST,
+        /** The node gives up waiting. The row stays locked until the commit arrives. */
+        LATE,
+        /** The same, but the server ends the transaction. */
+        LATE_ROLLBACK
+    }
+
+    private static final class Conflict extends RuntimeException {}
+
+    private final Simulation simulation;
+    private final MemoryRows.Access connection;
+    private final Permits permits = new Permits(1);
+
+    SimulatedTransactions(Simulation simulation, MemoryRows.Access connection) {
+        this.simulation = simulation;
+        this.connection = connection;
+    }
+
+    @Override
+    public Boundary boundaryOf(Child child, Class<?> type, Method method) {
+        return new Boundary() {
+            @Override
+            public Permits permits() {
+                return permits;
+            }
+
+            @Override
+            public Transaction begin(String name) {
+                return connection.run(tables -> new Open((Account) child));
+            }
+        };
+    }
+
+    @Override
+    public Cause causeOf(Throwable failure) {
+        return failure instanceof Conflict || failure.equals(SimulatedTransport.NO_ANSWER) ? Cause.DATABASE : Cause.CHILD;
+    }
+
+    private Fate nextFate() {
+        Fate scripted = simulation.nextCommits.poll();
+        if (scripted != null) {
+            return scripted;
+        }
+        if (simulation.calm() || simulation.chance(70)) {
+            return Fate.COMMITTED;
+        }
+        Fate any = Fate.values()[(int) simulation.between(1, Fate.values().length - 1)];
+        return any != Fate.VIOLATION || simulation.crashes(Account.NAME, 100) ? any : Fate.LATE;
+    }
+
+    private final class Open implements Transaction {
+
+        private final Account account;
+        private @Nullable StoredChild written;
+
+        Open(Account account) {
+            this.account = account;
+        }
+
+        @Override
+        public boolean mustRollBack(@Nullable Throwable failure) {
+            return failure != null;
+        }
+
+        @Override
+        public boolean write(StoredChild next) {
+            simulation.unrest.access(Unrest.Access.STORE_WRITE, next.name());
+            simulation.table.awaitLock();
+            written = next;
+            StoredChild row = connection.run(tables -> tables.children().get(next.name()));
+            return !simulation.uses(Mitigation.COMMIT_OWNS_ROW)
+                    || (row != null
+                            && row.incarnation() == next.incarnation()
+                            && row.revision() == next.revision() - 1);
+        }
+
+        @Override
+        public void commit(Steps steps) {
+            steps.writeRow();
+            TurnReferee.Turn turn = account.lastTurn();
+            Runnable onServer = () -> simulation.table.commit(turn, Objects.requireNonNull(written));
+            Fate fate = nextFate();
+            simulation.trace("the commit of turn", turn.number, "is", fate);
+            switch (fate) {
+                case COMMITTED, ANSWER_LOST -> onServer.run();
+                case CONFLICT -> throw new Conflict();
+                case VIOLATION -> throw new Simulation.Violation("as told");
+                case LOST -> {}
+                case LATE -> simulation.table.lockUntil(simulation.between(0, 6_000), onServer);
+                case LATE_ROLLBACK ->
+                    simulation.table.lockUntil(
+                            simulation.between(0, 6_000), () -> simulation.trace(turn, "rolls back"));
+            }
+            if (fate != Fate.COMMITTED) {
+                simulation.table.countUnknownCommit();
+                throw SimulatedTransport.NO_ANSWER;
+            }
+            steps.committed();
+        }
+
+        @Override
+        public boolean wasRefused(Throwable failure) {
+            return !failure.equals(SimulatedTransport.NO_ANSWER) || !simulation.uses(Mitigation.UNKNOWN_ENDS_WRITES);
+        }
+
+        @Override
+        public void rollBack() {}
+    }
+}

@@ -1,0 +1,136 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.simulation.SimulatedTransactions.Fate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Plays the faults of a transactional child step by step, with and without the rule that each needs. */
+class TransactionRulesTest {
+
+    /** Only decides that the account is transactional, and varies the delays. */
+    private static final long SEED = 10;
+
+    /** A reminder that keeps the account awake. */
+    private static final long SOON = 9_000;
+
+    private static void needs(Mitigation rule, String failure, Consumer<Play> script) {
+        script.accept(new Play());
+        assertThatThrownBy(() -> script.accept(new Play(rule))).hasMessageContaining(failure);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keyedCallTakesEffectOnce(Fate fate) {
+        Play play = new Play();
+        play.callWith(fate);
+        assertThat(play.simulation.table.size()).isEqualTo(2);
+
+        play.simulation.nextCommits.add(fate);
+        play.simulation.callers.close();
+        play.awaitAnswers();
+        play.simulation.runFor(5 * Simulation.SWEEP);
+        assertThat(play.simulation.table.size()).isEqualTo(3);
+        assertThat(play.simulation.database.hasTombstone(Account.NAME)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ANSWER_LOST", "LATE"})
+    void hostWritesNothingAfterAnUnknownCommit(Fate fate) {
+        needs(Mitigation.UNKNOWN_ENDS_WRITES, "the row and the table disagree", play -> play.callWith(fate));
+    }
+
+    @Test
+    void hostThatWasPausedInItsMethodCommitsNothing() {
+        needs(Mitigation.COMMIT_OWNS_ROW, "a key is in the table twice", play -> {
+            SimulatedProcess first = play.instance();
+            play.simulation.callers.add(SOON);
+            play.simulation.await(((AccountProcess) first)::isInMethod);
+            first.node().pause();
+            play.simulation.faults.separate(List.of(first.node()), play.simulation.nodes(), 2);
+            play.simulation.grid.checkAfter(10);
+            play.awaitAnswers();
+            int committed = play.simulation.table.size();
+
+            first.node().resume(false);
+            play.simulation.runFor(100);
+
+            assertThat(play.instance().node()).isNotSameAs(first.node());
+            assertThat(play.simulation.table.size()).isEqualTo(committed);
+        });
+    }
+
+    @Test
+    void stopDoesNotSaveAStateWhoseSqlIsLost() {
+        needs(Mitigation.SAVE_FOLLOWS_ROW, "the row and the table disagree", play -> {
+            SimulatedProcess first = play.restoreAfterACall();
+
+            first.node().transport().asked(new ChildRequest.Restart(Account.NAME, first.incarnation()), reply -> {});
+            play.simulation.runFor(Simulation.SWEEP);
+
+            play.callWith(Fate.COMMITTED);
+            assertThat(play.instance()).isNotSameAs(first);
+        });
+    }
+
+    @Test
+    void turnDoesNotContinueAStateWhoseSqlIsLost() {
+        needs(Mitigation.COMMIT_OWNS_ROW, "a turn has committed on an outdated state", play -> {
+            SimulatedProcess first = play.restoreAfterACall();
+
+            play.callWith(Fate.COMMITTED);
+
+            assertThat(play.instance()).isNotSameAs(first);
+        });
+    }
+
+    /** Three nodes, and an account that has answered its first call. */
+    private static final class Play {
+
+        final Simulation simulation;
+        private final List<SimulatedProcess> begun = new ArrayList<>();
+
+        Play(Mitigation... off) {
+            simulation = new Simulation(Mode.ROWS, SEED, Set.of(off), false);
+            simulation.calmDown();
+            simulation.updates = false;
+            simulation.leases = List.of(Simulation.LEASE);
+            simulation.referee.onBegin(begun::add);
+            for (int i = 0; i < 3; i++) {
+                simulation.grid.join(simulation.newNode(0));
+            }
+            simulation.runFor(5_000);
+            callWith(Fate.COMMITTED);
+        }
+
+        SimulatedProcess instance() {
+            return begun.get(begun.size() - 1);
+        }
+
+        void callWith(Fate fate) {
+            simulation.nextCommits.add(fate);
+            simulation.callers.add(SOON);
+            awaitAnswers();
+        }
+
+        /** Returns the instance that has the state of the lost call. */
+        SimulatedProcess restoreAfterACall() {
+            Runnable restore = simulation.table.backUp();
+            callWith(Fate.COMMITTED);
+            restore.run();
+            return instance();
+        }
+
+        void awaitAnswers() {
+            simulation.await(() -> simulation.callers.unanswered() == 0);
+        }
+    }
+}
