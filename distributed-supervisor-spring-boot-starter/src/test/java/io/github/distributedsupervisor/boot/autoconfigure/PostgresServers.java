@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.PgBouncerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -82,21 +83,7 @@ final class PostgresServers implements AutoCloseable {
         int at = Shell.freePort();
         Files.writeString(
                 folder.resolve("pgbouncer.ini"),
-                String.join(
-                        "\n",
-                        "[databases]",
-                        name + " = host=127.0.0.1 user=shop port=" + port,
-                        "[pgbouncer]",
-                        "listen_addr = 127.0.0.1",
-                        "listen_port = " + at,
-                        "unix_socket_dir =",
-                        "auth_type = any",
-                        "pool_mode = transaction",
-                        "default_pool_size = " + connections,
-                        "ignore_startup_parameters = extra_float_digits",
-                        "logfile = pgbouncer.log",
-                        "pidfile = pgbouncer.pid",
-                        ""));
+                PgBouncerSettings.of(name, "user=shop port=" + port, "127.0.0.1", at, connections));
         run("pgbouncer -d -q pgbouncer.ini");
         TestDatabase database =
                 new TestDatabase("jdbc:postgresql://127.0.0.1:" + at + "/" + name + "?prepareThreshold=0", "shop", "");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.springframework.util.FileSystemUtils;
 
 /** A PostgreSQL with a synchronous replica, in the network namespace of the {@link FaultDatabase}. */
@@ -48,13 +49,17 @@ final class ReplicatedDatabase implements AutoCloseable {
         return run("psql -XAt -h 127.0.0.1 -p 5434 -c 'select nodes from supervisor_group'");
     }
 
+    /** Asks the server that is the primary now. */
+    List<String> query(String sql) throws IOException, InterruptedException {
+        return run("psql -XAt -v ON_ERROR_STOP=1 'host=127.0.0.1,127.0.0.1 port=5433,5434 target_session_attrs=read-write' <<'END'\n"
+                        + sql + "\nEND")
+                .lines()
+                .toList();
+    }
+
     private String run(String script) throws IOException, InterruptedException {
-        return FaultNetwork.run(
-                "ip netns exec " + FaultDatabase.NAMESPACE
-                        + " setpriv --reuid postgres --regid postgres --init-groups sh -e",
-                """
+        return FaultDatabase.run("""
                 cd %s
-                PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -1)
                 start() { pg_ctl -D $1 -l $1.log -w start -o "-h 0.0.0.0 -k $PWD $2"; }
                 %s
                 """.formatted(folder, script));

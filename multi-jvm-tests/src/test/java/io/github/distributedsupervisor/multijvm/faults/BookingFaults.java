@@ -1,0 +1,171 @@
+package io.github.distributedsupervisor.multijvm.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.TimeLimits;
+import io.github.distributedsupervisor.multijvm.bookings.Point;
+import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
+import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
+import io.github.distributedsupervisor.multijvm.faults.Bookings.Caught;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.awaitility.core.ConditionFactory;
+
+/** The faults of the replicas 0 and 1 of {@link Bookings}. Each has ended when its method returns. */
+final class BookingFaults {
+
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(10);
+
+    /** For the start of {@code psql}, which measures the wait. */
+    private static final Duration MEASURING = Duration.ofSeconds(1);
+
+    private final Random random = new Random(Scenario.SEED);
+    private final Bookings bookings;
+    private final DatabaseCluster cluster;
+
+    BookingFaults(Bookings bookings) {
+        this.bookings = bookings;
+        this.cluster = bookings.cluster;
+    }
+
+    private Caught catchTurn(String kind, Point point) {
+        return bookings.catchTurn(kind.equals("job") ? bookings.hostOfJob() : random.nextInt(2), kind, point);
+    }
+
+    private static ConditionFactory patiently(String what) {
+        return await(what).atMost(BookingClients.PATIENCE).pollInterval(Duration.ofMillis(300));
+    }
+
+    private void awaitRow(Caught turn) {
+        patiently("the row of " + turn).until(() -> bookings.rowsOf(turn) > 0);
+    }
+
+    void kill(String kind, Point point) throws Exception {
+        Caught turn = catchTurn(kind, point);
+        assertThat(bookings.rowsOf(turn)).as("rows before the kill").isEqualTo(point == Point.AFTER_COMMIT ? 1 : 0);
+        cluster.node(turn.node()).kill();
+        cluster.start(turn.node());
+        awaitRow(turn);
+    }
+
+    /** The host continues only when its successor has answered the repetition. */
+    void pause(String kind, Point point) throws Exception {
+        Caught turn = catchTurn(kind, point);
+        cluster.processes.pause(turn.node());
+        boolean hasWrittenRow = point == Point.BEFORE_COMMIT;
+        awaitFree(turn, "supervised_child where child_name", hasWrittenRow ? DatabaseCluster.LEASE : Duration.ZERO);
+        if (kind.equals("row")) {
+            awaitFree(turn, "balance where child", hasWrittenRow ? DatabaseCluster.LEASE : TRANSACTION_TIMEOUT);
+        }
+        awaitRow(turn);
+        cluster.processes.resume(turn.node());
+        bookings.release(turn);
+    }
+
+    private void awaitFree(Caught turn, String tableAndColumn, Duration limit) throws Exception {
+        String row = tableAndColumn + " = '" + turn.child() + "'";
+        assertThat(cluster.database.query("set lock_timeout = '60s'; select 'free' from " + row + " for update"))
+                .contains("free");
+        TimeLimits.check(
+                "a paused host blocks " + row,
+                Duration.ofNanos(System.nanoTime() - turn.since()),
+                limit.plus(MEASURING));
+    }
+
+    /** Both nodes still reach the database. The caught turn continues when one of them has lost. */
+    void split() throws Exception {
+        Caught turn = catchTurn("patient", Point.BEFORE_ROW);
+        cluster.network.split(0);
+        int winner = 1 - cluster.awaitStandbyAmong(0, 1);
+        cluster.awaitActive(winner);
+        bookings.release(turn);
+        awaitRow(turn);
+        bookings.clients.awaitMore(100);
+        cluster.network.heal();
+    }
+
+    void cutAllConnections() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            bookings.clients.awaitMore(30);
+            endSessions("true");
+        }
+    }
+
+    /** The server takes the commit back, and the host cannot know that. */
+    void endSessionInCommit(String kind) throws Exception {
+        Caught turn = catchTurn(kind, Point.IN_COMMIT);
+        endSessions("wait_event = 'PgSleep'");
+        awaitRow(turn);
+    }
+
+    private void endSessions(String condition) throws Exception {
+        assertThat(cluster.database.query("select pg_terminate_backend(pid) from pg_stat_activity"
+                        + " where datname = current_database() and pid <> pg_backend_pid() and " + condition))
+                .contains("t");
+    }
+
+    /** The host gives up waiting, and the commit succeeds afterwards. */
+    void commitLate(String kind) throws Exception {
+        awaitRow(catchTurn(kind, Point.IN_COMMIT));
+    }
+
+    /** The commit succeeds, but neither its answer nor anything else from the database reaches this node. */
+    void cutOffInCommit(String kind) throws Exception {
+        Caught turn = catchTurn(kind, Point.IN_COMMIT);
+        cluster.network.cutOffDatabase(turn.node());
+        awaitRow(turn);
+        patiently("the answer from the other node")
+                .until(() -> bookings.clients.confirmed().stream()
+                        .anyMatch(call -> call.key().equals(turn.key())));
+        cluster.network.heal();
+    }
+
+    /** For long enough that each busy child finds no connection several times. */
+    void restartDatabase() throws Exception {
+        cluster.database.restartAfter(Duration.ofSeconds(10));
+    }
+
+    /** The calls go on, so a restore meets open transactions, and instances that are ahead of their rows. */
+    void restoreUnderCalls() throws Exception {
+        restoreAfter(() -> {});
+    }
+
+    /** No refused write tells the busy children that they are ahead. */
+    void restoreUnderReads() throws Exception {
+        restoreAfter(() -> {
+            bookings.clients.stop();
+            bookings.clients.startReads();
+        });
+        patiently("the states of the backup").untilAsserted(bookings::assertStatesAgreeWithRows);
+        bookings.clients.stop();
+        bookings.clients.startCalls();
+    }
+
+    private void restoreAfter(Runnable change) throws Exception {
+        long began = System.nanoTime();
+        String backup = cluster.database.backUp();
+        bookings.clients.awaitMore(500);
+        change.run();
+        List<Call> confirmed = bookings.clients.confirmed();
+        cluster.database.restore(backup);
+        bookings.excuseCallsBetween(began, System.nanoTime());
+        BookingAudit restored = bookings.audit();
+        assertThat(confirmed)
+                .as("calls that the restore has taken back")
+                .anyMatch(call -> call.how() == How.ADD && !restored.hasRow(call));
+    }
+
+    /** As a Deployment does it. Afterwards the replicas are 2 and 3. */
+    void update() throws Exception {
+        for (int old = 0; old < 2; old++) {
+            cluster.start(old + 2);
+            bookings.useReplicas(old, old + 1, old + 2);
+            bookings.awaitWhole();
+            cluster.processes.stop(old);
+            bookings.useReplicas(old + 1, old + 2);
+            bookings.clients.awaitMore(100);
+        }
+    }
+}
