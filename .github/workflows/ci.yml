@@ -27,7 +27,7 @@ jobs:
         script: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
             && '["run"]'
-            || '["full faults", "full faults-older", "full database", "full rows", "full rows-faults", "full rows-guest", "full entities", "full transactions", "full tls", "full versions", "full applications", "full brokers", "full deployments", "full simulation", "full stores", "full guest", "full guest-mysql", "full tutorial", "full app", "staged"]') }}
+            || '["full faults", "full faults-older", "full database", "full rows", "full rows-faults", "full rows-guest", "full entities", "full transactions", "full messages", "full tls", "full versions", "full applications", "full brokers", "full deployments", "full simulation", "full stores", "full guest", "full guest-mysql", "full tutorial", "full app", "staged"]') }}
     steps:
       - uses: actions/checkout@v4
         with:

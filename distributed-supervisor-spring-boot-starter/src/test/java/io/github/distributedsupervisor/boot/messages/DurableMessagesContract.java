@@ -315,6 +315,23 @@ abstract class DurableMessagesContract {
     }
 
     @Test
+    void aMessageThatIsDiscardedDuringItsTurnHasNoEffect() {
+        Log receiver = receiver();
+        CompletableFuture<Boolean> discarded = new CompletableFuture<>();
+        Post.HELD.put(id, discarded);
+        Post.BUSY.add(id);
+        receiver.book(id);
+        receiver.book("later");
+
+        await().until(() -> discarded.getNumberOfDependents() > 0);
+        discarded.complete(operations.discard(awaitFailed(Status.RETRYING).id()));
+
+        assertThat(discarded).isCompletedWithValue(true);
+        awaitLines("later");
+        assertThat(booked()).containsExactly("later");
+    }
+
+    @Test
     void anAnswerSetsAMessageAsideWithoutItsEffect() {
         Log receiver = receiver();
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -44,6 +45,9 @@ class Post {
     static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
 
     static final Set<String> BUSY = ConcurrentHashMap.newKeySet();
+
+    /** What a receiver waits for when it has accepted a line. */
+    static final Map<String, CompletableFuture<?>> HELD = new ConcurrentHashMap<>();
 
     /** The ids of the attempts to mail a line. */
     static final Map<String, List<String>> MAILED = new ConcurrentHashMap<>();
@@ -129,6 +133,7 @@ class Post {
             } else if (BUSY.remove(line)) {
                 throw new RetryLaterException("busy");
             }
+            HELD.getOrDefault(line, CompletableFuture.completedFuture(null)).join();
         }
 
         @Override

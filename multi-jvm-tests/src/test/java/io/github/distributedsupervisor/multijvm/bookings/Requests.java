@@ -35,12 +35,19 @@ final class Requests {
     private final DistributedSupervisor supervisor;
     private final HikariDataSource pool;
     private final Traps traps;
+    private final SendingService service;
     private final Path socket;
 
-    Requests(DistributedSupervisor supervisor, HikariDataSource pool, Traps traps, Environment settings) {
+    Requests(
+            DistributedSupervisor supervisor,
+            HikariDataSource pool,
+            Traps traps,
+            SendingService service,
+            Environment settings) {
         this.supervisor = supervisor;
         this.pool = pool;
         this.traps = traps;
+        this.service = service;
         this.socket = Path.of(
                 settings.getRequiredProperty(BookingApplication.SOCKETS),
                 settings.getRequiredProperty("distributed-supervisor.node-name"));
@@ -92,7 +99,13 @@ final class Requests {
             case "catch" -> traps.catchNext(words[1], Point.valueOf(words[2]));
             case "release" -> release();
             case "borrow" -> borrow();
-            case "total" -> book(words[1]).total();
+            case "total" ->
+                words[1].startsWith(Purse.TYPE)
+                        ? purse(words[1]).total()
+                        : book(words[1]).total();
+            case "TRANSFER" -> purse(words[1]).transfer(words[2], Long.parseLong(words[3]));
+            case "CLOSE" -> purse(words[1]).close(words[2]);
+            case "SEND", "ROLL_BACK" -> service.send(words[1], words[2], words[0].equals("ROLL_BACK"));
             default -> change(words[0], book(words[1]), words[2], Long.parseLong(words[3]));
         };
     }
@@ -112,6 +125,10 @@ final class Requests {
     private Book book(String name) {
         String[] typeAndId = name.split(":", -1);
         return supervisor.entity(typeAndId[0], typeAndId[1], Book.class);
+    }
+
+    private Purse purse(String name) {
+        return supervisor.entity(Purse.TYPE, name.substring(name.indexOf(':') + 1), Purse.class);
     }
 
     private String release() {

@@ -17,6 +17,8 @@ final class WatchedPool extends HikariDataSource {
 
     private final boolean ignoresOwnership = Boolean.getBoolean(BookingApplication.WITHOUT_OWNERSHIP);
 
+    private final boolean ignoresDeletion = Boolean.getBoolean(BookingApplication.WITHOUT_DELETION);
+
     static void watch(Point point, Runnable action) {
         WATCHED.set(Map.of(point, action));
     }
@@ -52,6 +54,9 @@ final class WatchedPool extends HikariDataSource {
                 && sql.contains(OWNERSHIP)) {
             reach(Point.BEFORE_ROW);
             arguments[0] = ignoresOwnership ? sql.replace(OWNERSHIP, "(" + OWNERSHIP + " OR TRUE)") : sql;
+        }
+        if (ignoresDeletion && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
+            arguments[0] = sql.replace("DELETE FROM supervised_message", "UPDATE supervised_message SET attempts = 0");
         }
         try {
             return method.invoke(connection, arguments);

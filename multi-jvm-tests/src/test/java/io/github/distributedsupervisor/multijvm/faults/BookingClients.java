@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.multijvm.bookings.Purse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -66,7 +67,11 @@ final class BookingClients implements AutoCloseable {
         SLOW,
         REMIND,
         REFUSE,
-        SETTLE
+        SETTLE,
+        TRANSFER,
+        CLOSE,
+        SEND,
+        ROLL_BACK
     }
 
     /** A confirmed call. The second answer is that of a repetition, or the first again. Times are in nanoseconds. */
@@ -100,6 +105,18 @@ final class BookingClients implements AutoCloseable {
             return How.SETTLE;
         }
         return percent >= 85 && stateful ? How.PATIENT : How.ADD;
+    }
+
+    /** Purses pay each other, and every fourth ends now and then. One request in eight goes to a service instead, and a third of those roll back. */
+    void startTransfers() {
+        start(CLIENTS, client -> {
+            int id = random.nextInt(Purse.COUNT);
+            if (random.nextInt(8) == 0) {
+                call(random.nextInt(3) == 0 ? How.ROLL_BACK : How.SEND, "service:" + client);
+            } else {
+                call(id % 4 == 0 && random.nextInt(10) == 0 ? How.CLOSE : How.TRANSFER, Purse.TYPE + ":" + id);
+            }
+        });
     }
 
     /** Keeps the busy children awake, and changes nothing. */
@@ -155,7 +172,7 @@ final class BookingClients implements AutoCloseable {
         return totals;
     }
 
-    private long total(String child) {
+    long total(String child) {
         return Long.parseLong(retry("total " + child));
     }
 

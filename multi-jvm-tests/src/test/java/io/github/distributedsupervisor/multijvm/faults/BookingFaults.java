@@ -76,7 +76,11 @@ final class BookingFaults {
 
     /** Both nodes still reach the database. The caught turn continues when one of them has lost. */
     void split() throws Exception {
-        Caught turn = catchTurn("patient", Point.BEFORE_ROW);
+        split("patient", Point.BEFORE_ROW);
+    }
+
+    void split(String kind, Point point) throws Exception {
+        Caught turn = catchTurn(kind, point);
         cluster.network.split(0);
         int winner = 1 - cluster.awaitStandbyAmong(0, 1);
         cluster.awaitActive(winner);

@@ -57,10 +57,14 @@ final class Bookings implements AutoCloseable {
 
     /** Starts the replicas 0 and 1, and the calls. */
     void start() throws Exception {
+        start(clients::startCalls);
+    }
+
+    void start(Runnable calls) throws Exception {
         cluster.start(0, 1);
         useReplicas(0, 1);
         awaitWhole();
-        clients.startCalls();
+        calls.run();
         clients.awaitMore(50);
     }
 
