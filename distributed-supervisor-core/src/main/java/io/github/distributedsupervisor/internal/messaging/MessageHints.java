@@ -65,7 +65,7 @@ public final class MessageHints {
     private volatile boolean inUse;
 
     /** Whether the next sweep asks once whether there are messages. */
-    private volatile boolean looks = true;
+    private volatile boolean looks;
 
     private volatile MessageBacklog backlog = MessageBacklog.NONE;
     private volatile long countAtMillis = Long.MIN_VALUE;
@@ -103,6 +103,7 @@ public final class MessageHints {
         this.blocking = context.threads().ownThread("messages");
         this.timer = context.threads().timer();
         this.warnings = new LimitedWarnings(LOG, context.time(), 1, Duration.ofMinutes(1));
+        lookNowAndLater(); // this node may replace one whose loss it has not seen
     }
 
     // ---- sweeps
@@ -122,6 +123,10 @@ public final class MessageHints {
 
     /** That node may have been the only one that polled. */
     public void nodeHasLeft() {
+        lookNowAndLater();
+    }
+
+    private void lookNowAndLater() {
         looks = true;
         blocking.after(LATE_MILLIS, () -> looks = true);
     }
