@@ -54,7 +54,11 @@ public final class SteppedInstance implements ChildThread.Steps {
     }
 
     public boolean hasMessage() {
-        return !instance.turns.waitForTransaction() && (timers.anyDue() || mailbox.hasNext());
+        return !instance.turns.waitForTransaction() && (timers.anyDue() || mailbox.hasNext() || hasDurableMessages());
+    }
+
+    public boolean hasDurableMessages() {
+        return instance.hasDurableMessages();
     }
 
     /** Takes the next run or message out of its queue, and returns its turn. */
@@ -63,6 +67,18 @@ public final class SteppedInstance implements ChildThread.Steps {
         if (due != null) {
             return () -> step(() -> instance.turns.take(due));
         }
+        return hasDurableMessages() ? this::receive : nextOfMailbox();
+    }
+
+    private void receive() {
+        boolean[] received = new boolean[1];
+        step(() -> received[0] = instance.receive());
+        if (!received[0]) {
+            nextOfMailbox().run();
+        }
+    }
+
+    private Runnable nextOfMailbox() {
         Delivery delivery = mailbox.poll();
         if (delivery != null && delivery.isExpired(services.time().nanos())) {
             return () -> delivery.reply(Reply.Refused.NOT_HERE);

@@ -17,23 +17,30 @@ import org.jspecify.annotations.Nullable;
  * Turn}, so the referee can tell exactly which turn was saved.
  */
 @Durable
-class Account implements Child, Stateful<Long>, AccountCalls {
+class Account implements Child, Stateful<Long>, AccountCalls, AccountMessages {
 
     /** Begins with an on-demand type. */
     static final String NAME = SimulatedClients.TYPE + ":account";
 
     static final String REMINDER = "interest";
 
-    /** Knows only numbers, and the empty list of arguments. */
+    /** Knows only numbers, the argument of a durable message, and the empty list of arguments. */
     static final MessageCodec CODEC = new MessageCodec() {
         @Override
         public byte[] encode(@Nullable Object value) {
+            if (value instanceof Object[] arguments && arguments.length == 1 && arguments[0] instanceof Integer) {
+                return ("#" + arguments[0]).getBytes(StandardCharsets.UTF_8);
+            }
             return value instanceof Long number ? number.toString().getBytes(StandardCharsets.UTF_8) : new byte[0];
         }
 
         @Override
         public @Nullable Object decode(byte[] bytes) {
-            return bytes.length == 0 ? null : Long.valueOf(new String(bytes, StandardCharsets.UTF_8));
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (text.startsWith("#")) {
+                return new Object[] {Integer.valueOf(text.substring(1))};
+            }
+            return text.isEmpty() ? null : Long.valueOf(text);
         }
     };
 
@@ -86,6 +93,21 @@ class Account implements Child, Stateful<Long>, AccountCalls {
         context.terminate();
         last.closes();
         return end();
+    }
+
+    /** Some messages end the account, and some make it send one to itself. */
+    @Override
+    public void receive(int number) {
+        begin(null);
+        simulation.messages.referee.receives(last, number);
+        if (!simulation.calm() && simulation.chance(15)) {
+            process.node().messages.sendOrThrow();
+        }
+        if (!simulation.calm() && simulation.chance(10)) {
+            context.terminate();
+            last.closes();
+        }
+        end();
     }
 
     @Override

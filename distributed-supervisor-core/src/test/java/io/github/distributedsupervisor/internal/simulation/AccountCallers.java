@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +127,7 @@ final class AccountCallers {
                 again(own, creates);
                 return;
             }
-            var unused = Finder.find(whereabouts(asker), Account.NAME, creates)
+            var unused = Finder.find(whereabouts(asker, wake -> wake(asker, wake)), Account.NAME, creates)
                     .whenCompleteAsync((found, failure) -> found(own, asker, found), Runnable::run);
         }
 
@@ -204,7 +205,20 @@ final class AccountCallers {
         }
     }
 
-    private RegistryWhereabouts whereabouts(SimulatedNode node) {
+    /** For a channel, which searches again after a failure, but takes each reply as final. */
+    static RegistryWhereabouts whereaboutsWithRetries(SimulatedNode node) {
+        return whereabouts(
+                node,
+                request -> wake(node, request)
+                        .thenComposeAsync(
+                                reply -> reply.status() == NodeReply.Status.RETRY
+                                        ? CompletableFuture.failedFuture(SimulatedTransport.NO_ANSWER)
+                                        : CompletableFuture.completedFuture(reply),
+                                Runnable::run));
+    }
+
+    private static RegistryWhereabouts whereabouts(
+            SimulatedNode node, Function<ChildRequest.Wake, CompletableFuture<NodeReply>> wake) {
         return new RegistryWhereabouts(
                 node.directory(),
                 node.records(),
@@ -212,7 +226,7 @@ final class AccountCallers {
                 TYPES,
                 node.authority()::isCutOff,
                 node.host()::confirmation,
-                (name, creates) -> wake(node, new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)),
+                (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates ? TYPES.onDemand(name) : null)),
                 node.threads().timer());
     }
 

@@ -190,6 +190,11 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     }
 
     @Override
+    public boolean hasTimers() {
+        return instance.hasDurableMessages();
+    }
+
+    @Override
     public boolean isSaving() {
         return instance.isSaving();
     }

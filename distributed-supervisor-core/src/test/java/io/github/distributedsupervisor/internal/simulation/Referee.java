@@ -339,6 +339,10 @@ final class Referee {
             return "a call has no answer";
         }
         ChildRecord record = recordOf(Account.NAME, cluster);
+        String message = simulation.messages == null ? null : simulation.messages.work();
+        if (message != null && !messagesMayWait(record, cluster)) {
+            return message;
+        }
         ChildRecord row = simulation.database == null ? null : simulation.database.recordOf(Account.NAME);
         if (record == null
                 && row != null
@@ -356,6 +360,13 @@ final class Referee {
         return plannedByOtherClock || (!record.live() && Math.abs(age) > 2 * Simulation.SWEEP)
                 ? null
                 : record.toString();
+    }
+
+    private boolean messagesMayWait(@Nullable ChildRecord account, SimulatedCluster cluster) {
+        SimulatedNode owner = cluster.owner(Simulation.partitionOf(Account.NAME));
+        boolean plannedByOtherClock = hasSlowerClock(owner)
+                && simulation.messages.areHeldBack(owner.time().epochMillis() + SimulatedClients.RARELY);
+        return plannedByOtherClock || (account != null && account.phase() == Phase.QUARANTINED);
     }
 
     private @Nullable String problemOfRow(@Nullable ChildRecord row, @Nullable ChildRecord entry, SimulatedNode owner) {

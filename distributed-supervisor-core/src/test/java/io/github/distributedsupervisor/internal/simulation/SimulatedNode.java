@@ -120,6 +120,7 @@ final class SimulatedNode {
     private final NodeDirectory directory;
     private final WeakHost host;
     final BackLinks links = new WeakLinks();
+    final NodeMessages messages;
     private final NodeParts parts;
     private final Deque<Runnable> held = new ArrayDeque<>();
     /** The names whose records it has taken out of the map. */
@@ -187,12 +188,13 @@ final class SimulatedNode {
                 : null;
         this.guard = newAuthority(sync, rows);
         this.records = rows == null ? inMap : rows;
+        this.messages = new NodeMessages(this, simulation);
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
                         new NodeIdentity(process(), Map.of("lease", lease.toString())),
                         transport,
-                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(links)),
+                        new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(links, messages)),
                         PlacementStrategy.partitionOwner(),
                         guard,
                         links,
@@ -222,7 +224,8 @@ final class SimulatedNode {
                         reply -> {},
                         reply -> {},
                         update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
-                        () -> {}));
+                        messages::sweep));
+        messages.assemble(context, database);
     }
 
     private TakenNames takenNames(NodeContext context) {

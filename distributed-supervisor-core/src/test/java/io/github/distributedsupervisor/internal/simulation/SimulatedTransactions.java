@@ -2,7 +2,9 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -56,7 +58,16 @@ final class SimulatedTransactions implements Transactions {
 
     @Override
     public Cause causeOf(Throwable failure) {
-        return failure instanceof Conflict || failure.equals(SimulatedTransport.NO_ANSWER) ? Cause.DATABASE : Cause.CHILD;
+        return failure instanceof Conflict || failure.equals(SimulatedTransport.NO_ANSWER)
+                ? Cause.DATABASE
+                : Cause.CHILD;
+    }
+
+    @Override
+    public @Nullable MessageTable messages() {
+        return simulation.messages == null
+                ? null
+                : new SimulatedMessageTable(simulation, simulation.messages, connection);
     }
 
     private Fate nextFate() {
@@ -74,10 +85,17 @@ final class SimulatedTransactions implements Transactions {
     private final class Open implements Transaction {
 
         private final Account account;
+        private final SimulatedMessages.@Nullable Changes messages;
         private @Nullable StoredChild written;
 
         Open(Account account) {
             this.account = account;
+            this.messages = simulation.messages == null ? null : simulation.messages.begin();
+        }
+
+        @Override
+        public boolean delete(StoredMessage message) {
+            return connection.run(tables -> Objects.requireNonNull(messages).delete(message));
         }
 
         @Override
@@ -101,7 +119,12 @@ final class SimulatedTransactions implements Transactions {
         public void commit(Steps steps) {
             steps.writeRow();
             TurnReferee.Turn turn = account.lastTurn();
-            Runnable onServer = () -> simulation.table.commit(turn, Objects.requireNonNull(written));
+            Runnable onServer = () -> {
+                simulation.table.commit(turn, Objects.requireNonNull(written));
+                if (messages != null) {
+                    messages.commitWith(turn);
+                }
+            };
             Fate fate = nextFate();
             simulation.trace("the commit of turn", turn.number, "is", fate);
             switch (fate) {
@@ -119,6 +142,9 @@ final class SimulatedTransactions implements Transactions {
                 throw SimulatedTransport.NO_ANSWER;
             }
             steps.committed();
+            if (messages != null) {
+                messages.hint();
+            }
         }
 
         @Override

@@ -91,6 +91,10 @@ final class Simulation {
     /** What a script wants to become of the next commits. */
     final Deque<SimulatedTransactions.Fate> nextCommits = new ArrayDeque<>();
 
+    /** Null unless a test sets it, before the first node. Only a transactional account can receive them. */
+    @Nullable
+    SimulatedMessages messages;
+
     final Scenario scenario;
     final List<String> names;
     /** The store of all nodes; null for none. */
@@ -199,6 +203,9 @@ final class Simulation {
             grid.join(newNode());
         }
         new SimulatedClients(this).begin(FAULTS_UNTIL);
+        if (messages != null) {
+            messages.sendAtRandom(FAULTS_UNTIL);
+        }
         faults.begin(FAULTS_UNTIL);
         if (database != null) {
             databaseFaults.begin(FAULTS_UNTIL);

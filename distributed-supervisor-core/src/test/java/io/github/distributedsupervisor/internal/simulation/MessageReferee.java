@@ -1,0 +1,116 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.internal.simulation.TurnReferee.Turn;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that each committed message takes effect once and in order. It learns of effects from the receiver's method. */
+final class MessageReferee {
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Simulation simulation;
+    private final List<Message> messages = new ArrayList<>();
+    private final Map<Turn, Message> received = new HashMap<>();
+
+    /** Orders the inserts and the commits, also within one millisecond. */
+    private long ticks;
+
+    private int effects;
+    private int overtaken;
+
+    private static final class Message {
+        final int number;
+        final Object transaction;
+        final long insertedAt;
+        long committedAt = NEVER;
+
+        @Nullable
+        Turn effect;
+
+        Message(int number, Object transaction, long insertedAt) {
+            this.number = number;
+            this.transaction = transaction;
+            this.insertedAt = insertedAt;
+        }
+
+        boolean waits() {
+            return committedAt != NEVER && effect == null;
+        }
+
+        boolean comesBefore(Message other) {
+            return committedAt < other.insertedAt || (transaction.equals(other.transaction) && number < other.number);
+        }
+    }
+
+    MessageReferee(Simulation simulation) {
+        this.simulation = simulation;
+    }
+
+    int effects() {
+        return effects;
+    }
+
+    /** How many messages have committed after one with a higher id had taken effect. */
+    int overtaken() {
+        return overtaken;
+    }
+
+    /** Returns the number of a new message. */
+    int inserts(Object transaction) {
+        messages.add(new Message(messages.size(), transaction, ++ticks));
+        return messages.size() - 1;
+    }
+
+    void committed(Object transaction) {
+        for (Message message : messages) {
+            if (message.transaction.equals(transaction)) {
+                simulation.trace("MESSAGE", message.number, "COMMITS");
+                message.committedAt = ++ticks;
+                if (messages.stream().skip(message.number).anyMatch(later -> later.effect != null)) {
+                    overtaken++;
+                }
+            }
+        }
+    }
+
+    /** Called by the method of the receiver. The turn may still be rolled back. */
+    void receives(Turn turn, int number) {
+        Message message = messages.get(number);
+        simulation.referee.check(
+                message.committedAt != NEVER, () -> "a message arrives that was not committed: " + number);
+        received.put(turn, message);
+    }
+
+    /** Called when a turn commits. {@link SimulatedTable} checks that the state of the account follows all these turns. */
+    void takesEffect(Turn turn) {
+        Message message = received.get(turn);
+        if (message == null) {
+            return;
+        }
+        simulation.trace("MESSAGE", message.number, "TAKES EFFECT in", turn);
+        simulation.referee.check(
+                message.effect == null,
+                () -> "a message takes effect twice: " + message.number + " in " + message.effect + " and " + turn);
+        for (Message other : messages) {
+            simulation.referee.check(
+                    !other.waits() || !other.comesBefore(message),
+                    () -> "a message overtakes an earlier one: " + message.number + " before " + other.number);
+        }
+        message.effect = turn;
+        effects++;
+    }
+
+    /** Describes the first committed message without an effect; null when there is none. */
+    @Nullable
+    String missing() {
+        return messages.stream()
+                .filter(Message::waits)
+                .findFirst()
+                .map(message -> "a committed message has not taken effect: " + message.number)
+                .orElse(null);
+    }
+}

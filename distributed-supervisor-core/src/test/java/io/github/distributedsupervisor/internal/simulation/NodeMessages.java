@@ -1,0 +1,121 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.internal.cluster.MemberListener;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.messaging.Channels;
+import io.github.distributedsupervisor.internal.messaging.MessageHints;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
+import io.github.distributedsupervisor.internal.support.SharedSpace;
+import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** The real sender, hints and channels of one node. Does nothing in a simulation without durable messages. */
+final class NodeMessages implements MemberListener {
+
+    /** A hint asks only whether the type is known, and starts on demand. */
+    private static final ChildTypes TYPES = new ChildTypes(
+            Map.of(SimulatedClients.TYPE, arguments -> {
+                throw new UnsupportedOperationException();
+            }),
+            Map.of(SimulatedClients.TYPE, ChildSpec.of(SimulatedClients.TYPE)),
+            Account.CODEC,
+            SizeLimits.NONE,
+            SimulatedClients.OFTEN);
+
+    private final SimulatedNode node;
+    private final Simulation simulation;
+    private final SimulatedMessages messages;
+    private Channels channels;
+    private MessageHints hints;
+    private AccountMessages account;
+
+    NodeMessages(SimulatedNode node, Simulation simulation) {
+        this.node = node;
+        this.simulation = simulation;
+        this.messages = simulation.messages;
+    }
+
+    /** Called when the other parts of the node exist. */
+    void assemble(NodeContext context, MemoryRows.Access connection) {
+        if (messages == null) {
+            return;
+        }
+        MessageTable table = new SimulatedMessageTable(simulation, messages, connection);
+        channels = new Channels(
+                node::id,
+                AccountCallers.whereaboutsWithRetries(node),
+                this::transmit,
+                node.time(),
+                node.threads().timer(),
+                new Channels.Capacity(100, 100, new SharedSpace(1_000_000)));
+        hints = new MessageHints(context, table, channels, node.host(), TYPES);
+        MessageSender.Parts parts = new MessageSender.Parts(
+                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, hints);
+        account = new MessageSender(parts, Duration.ZERO).to(SimulatedClients.TYPE, "account", AccountMessages.class);
+    }
+
+    /** Sends a message in the current transaction. Returns false when the node cannot reach the database. */
+    boolean send() {
+        try {
+            sendOrThrow();
+            return true;
+        } catch (CompletionException e) {
+            return false;
+        }
+    }
+
+    void sendOrThrow() {
+        int number = messages.referee.inserts(messages.current());
+        simulation.trace(node, "sends message", number);
+        account.receive(number);
+    }
+
+    /** The network reports most losses. Some hints vanish instead, and stay open until their time is over. */
+    private void transmit(String to, Envelope hint, Consumer<Reply> replyTo) {
+        simulation.trace(node, "hints", to, hint.headers());
+        if (to.equals(node.id())) {
+            node.host().deliver(hint, replyTo);
+        } else if (node.over() || !node.hazelcast().sees(to)) {
+            replyTo.accept(Reply.Refused.NOT_HERE);
+        } else if (!simulation.calm() && simulation.chance(3)) {
+            messages.countLostHint();
+        } else {
+            simulation.network.call(
+                    node,
+                    to,
+                    (receiver, reply) -> receiver.host().deliver(hint, reply),
+                    replyTo,
+                    () -> replyTo.accept(new Reply.Lost("no answer")));
+        }
+    }
+
+    void sweep() {
+        if (messages != null && messages.uses(Rule.SWEEP)) {
+            hints.sweep();
+        }
+    }
+
+    @Override
+    public void removed(String member) {
+        if (messages != null && messages.uses(Rule.LOOK_AFTER_LOSS)) {
+            hints.nodeHasLeft();
+        }
+    }
+
+    @Override
+    public void emptied(String member) {
+        if (messages != null) {
+            channels.avoid(member);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.github.distributedsupervisor.internal.simulation;
+
+import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
+import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.operations.MessageBacklog;
+import io.github.distributedsupervisor.spi.StoredChild;
+import java.util.List;
+import java.util.NavigableMap;
+
+/** The table of durable messages as one node sees it. All of them are for the {@link Account}, and none is delayed. */
+record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, MemoryRows.Access connection)
+        implements MessageTable {
+
+    /** So small that a receiver often needs several hints. */
+    private static final int BATCH = 3;
+
+    @Override
+    public MessageFailure.Retries retries() {
+        return new MessageFailure.Retries(10, 1_000, 300_000);
+    }
+
+    @Override
+    public boolean insertInTransaction(NewMessage message, Runnable committed) {
+        return connection.run(tables -> {
+            messages.current().insert(message, committed);
+            return true;
+        });
+    }
+
+    private NavigableMap<Long, StoredMessage> rows() {
+        if (!simulation.calm() && simulation.chance(3)) {
+            throw SimulatedTransport.NO_ANSWER;
+        }
+        return connection.run(tables -> messages.rows);
+    }
+
+    @Override
+    public Batch next(String receiver) {
+        NavigableMap<Long, StoredMessage> rows =
+                rows().tailMap(messages.uses(Rule.NO_CURSOR) ? 0 : messages.lastDeleted(), false);
+        List<StoredMessage> next = (messages.uses(Rule.LOWEST_FIRST) ? rows : rows.descendingMap())
+                .values().stream().limit(BATCH).toList();
+        return new Batch(next, next.size() == BATCH);
+    }
+
+    /** A late commit may have locked the row. The statement then waits for it, or runs out of time. */
+    @Override
+    public boolean fail(StoredMessage message, MessageFailure failure, long incarnation) {
+        simulation.trace("the row", message.id(), "is to get", failure);
+        NavigableMap<Long, StoredMessage> rows = rows();
+        if (!simulation.calm() && simulation.chance(40)) {
+            throw SimulatedTransport.NO_ANSWER;
+        }
+        simulation.table.awaitLock();
+        StoredChild receiver = connection.run(tables -> tables.children().get(message.receiver()));
+        boolean owned = incarnation == ANY_INCARNATION || (receiver != null && receiver.incarnation() == incarnation);
+        if (!owned || !rows.containsKey(message.id())) {
+            return false;
+        }
+        simulation.referee.check(
+                failure.retryAt() != MessageFailure.REFUSED && failure.retryAt() != MessageFailure.NEVER,
+                () -> "a message is given up that its receiver would take: row " + message.id() + ", " + failure);
+        rows.put(
+                message.id(),
+                new StoredMessage(message.id(), message.receiver(), message.dueSince(), message.content(), failure));
+        return true;
+    }
+
+    @Override
+    public boolean hasAny() {
+        return !rows().isEmpty();
+    }
+
+    @Override
+    public List<Head> heads(String after, int limit) {
+        return rows().values().stream()
+                .limit(1)
+                .map(first -> new Head(
+                        first.receiver(),
+                        first.failure() == null ? 0 : first.failure().retryAt()))
+                .toList();
+    }
+
+    // ---- not simulated
+
+    @Override
+    public boolean releaseDelayed(long now) {
+        return false;
+    }
+
+    @Override
+    public MessageBacklog backlog(long now) {
+        return MessageBacklog.NONE;
+    }
+
+    @Override
+    public boolean hasTransaction(String receiver) {
+        throw new UnsupportedOperationException("each sender has one");
+    }
+
+    @Override
+    public void insert(NewMessage message) {
+        throw new UnsupportedOperationException("each sender has a transaction");
+    }
+
+    @Override
+    public List<StoredMessage> failed(int limit) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
+    public boolean repeat(long id) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
+    public boolean discard(long id) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+}
