@@ -77,7 +77,7 @@ class DatabaseAccountsIT {
             });
             during("transfer 2500", "pause", () -> pause(replica));
             during("transfer 2500", "split", this::split);
-            during("transfer 2500", "restart of the database", DatabaseAccountsIT::restartDatabase);
+            during("transfer 2500", "restart of the database", database::restart);
         }
     }
 
@@ -177,14 +177,5 @@ class DatabaseAccountsIT {
         network.cutOneWay(1, 0);
         Thread.sleep(FAULT_MILLIS);
         network.heal();
-    }
-
-    private static void restartDatabase() throws Exception {
-        FaultNetwork.run("ip netns exec " + System.getProperty("postgresql.namespace") + " sh -e", """
-                PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -1)
-                data=$(psql -XAt -h 127.0.0.1 -U postgres -c 'show data_directory')
-                cd "$data/.."
-                setpriv --reuid postgres --regid postgres --init-groups pg_ctl -D data -l log -m immediate -w restart
-                """);
     }
 }
