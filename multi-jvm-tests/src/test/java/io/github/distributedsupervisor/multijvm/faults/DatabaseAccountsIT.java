@@ -110,7 +110,7 @@ class DatabaseAccountsIT {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> database.number("select count(*) from supervised_message") == 0);
-        assertThat(ask("audit 0")).isEqualTo("created=0  wrong_accounts=0 wrong_in_list=0");
+        assertThat(ask("audit 0")).isEqualTo("created=0 wrong_accounts=0 wrong_in_list=0");
         assertThat("bookings=" + database.number("select count(*) from booking"))
                 .isEqualTo(ask("bookings 0"));
     }
