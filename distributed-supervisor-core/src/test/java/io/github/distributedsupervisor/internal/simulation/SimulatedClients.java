@@ -303,6 +303,8 @@ final class SimulatedClients {
         request(ChildRequest.Terminate.of(name, seen, 0), name, deadline, status -> {
             if (status == Status.TAKEN) {
                 terminate(name, deadline, then); // the name was just started again
+            } else if (status == Status.FAILED) {
+                later(() -> terminate(name, deadline, then)); // the caller gets an exception, for example in an outage
             } else {
                 then.accept(status);
             }
