@@ -121,8 +121,8 @@ class DatabaseTransactionsIT {
 
             await().untilAsserted(() -> assertThat(bookings.violations())
                     .anyMatch(violation -> violation.startsWith(BookingAudit.TWO_ROWS)));
-            System.out.println(
-                    "SEEN violations without the condition: " + bookings.violations().size());
+            System.out.println("SEEN violations without the condition: "
+                    + bookings.violations().size());
         }
     }
 
