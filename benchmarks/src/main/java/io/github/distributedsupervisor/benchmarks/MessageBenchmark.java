@@ -35,7 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class MessageBenchmark {
 
-    private static final int WARM_UP = Integer.getInteger("warm-up", 4);
+    private static final int WARM_UP = Integer.getInteger("warm-up", 16);
     private static final int ROUNDS = Integer.getInteger("rounds", 7);
     private static final int MANY = Integer.getInteger("messages", 1_000_000);
     private static final int CALLERS = 16;
