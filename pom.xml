@@ -27,8 +27,8 @@
     <module>sample-app</module>
     <module>examples/accounts</module>
     <module>benchmarks</module>
-    <module>multi-jvm-tests</module>
-    <module>container-tests</module>
+    <module>tests/multi-jvm-tests</module>
+    <module>tests/container-tests</module>
     <module>examples/chat</module>
   </modules>
 
@@ -81,6 +81,9 @@
 
     <!-- See the compiler plugin. -->
     <javac.lint>all,-processing,-serial,-classfile</javac.lint>
+
+    <!-- Helpers that are compiled into the tests of several modules. -->
+    <test-support.directory>${maven.multiModuleProjectDirectory}/tests/support</test-support.directory>
 
     <!-- -DskipUnitTests runs the slower suites alone. -->
     <skipTests>false</skipTests>
@@ -239,11 +242,11 @@
               </goals>
               <configuration>
                 <sources>
-                  <source>../test-support/java</source>
+                  <source>${test-support.directory}/java</source>
                 </sources>
                 <resources>
                   <resource>
-                    <directory>../test-support/resources</directory>
+                    <directory>${test-support.directory}/resources</directory>
                   </resource>
                 </resources>
               </configuration>
@@ -346,7 +349,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>test-support/**/*.java</include>
+              <include>tests/support/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
@@ -374,18 +377,18 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- A Kotlin application on two nodes: ./mvnw -Pkotlin -pl kotlin-tests -am -DskipUnitTests verify -->
+    <!-- A Kotlin application on two nodes: ./mvnw -Pkotlin -pl tests/kotlin-tests -am -DskipUnitTests verify -->
     <profile>
       <id>kotlin</id>
       <modules>
-        <module>kotlin-tests</module>
+        <module>tests/kotlin-tests</module>
       </modules>
     </profile>
     <!-- Listeners with real message brokers: .ci/full brokers -->
     <profile>
       <id>brokers</id>
       <modules>
-        <module>broker-tests</module>
+        <module>tests/broker-tests</module>
       </modules>
     </profile>
 
@@ -393,7 +396,7 @@
     <profile>
       <id>compatibility</id>
       <modules>
-        <module>compatibility-tests</module>
+        <module>tests/compatibility-tests</module>
       </modules>
     </profile>
     <!-- Deploys signed jars with sources and Javadoc to target/staged; see docs/releasing.md. -->

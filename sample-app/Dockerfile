@@ -1,5 +1,5 @@
 # The sample application as an image: ./mvnw -pl sample-app -am -DskipTests package && docker build -t ticker-wall sample-app
-# Any image with Java 17 or later will do: docker build --build-arg BASE_IMAGE=... (or container-tests, -Dcontainers.base-image=...)
+# Any image with Java 17 or later will do: docker build --build-arg BASE_IMAGE=... (or tests/container-tests, -Dcontainers.base-image=...)
 ARG BASE_IMAGE=eclipse-temurin:17-jre
 
 FROM ${BASE_IMAGE} AS layers

@@ -82,8 +82,8 @@
             <id>test-support</id>
             <configuration>
               <sources>
-                <source>../test-support/java</source>
-                <source>../test-support/browser/java</source>
+                <source>${test-support.directory}/java</source>
+                <source>${test-support.directory}/browser/java</source>
               </sources>
             </configuration>
           </execution>

@@ -61,7 +61,7 @@ jobs:
         with:
           name: logs-${{ strategy.job-index }}
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
-            multi-jvm-tests/target/faults/**/*.log
-            multi-jvm-tests/target/faults/*.txt
+            **/target/surefire-reports
+            **/target/failsafe-reports
+            tests/multi-jvm-tests/target/faults/**/*.log
+            tests/multi-jvm-tests/target/faults/*.txt

@@ -76,14 +76,9 @@
             <id>test-support</id>
             <configuration>
               <sources>
-                <source>../../test-support/java</source>
-                <source>../../test-support/browser/java</source>
+                <source>${test-support.directory}/java</source>
+                <source>${test-support.directory}/browser/java</source>
               </sources>
-              <resources>
-                <resource>
-                  <directory>../../test-support/resources</directory>
-                </resource>
-              </resources>
             </configuration>
           </execution>
         </executions>

@@ -150,9 +150,11 @@ class PagesTest {
     private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
         try (Stream<Path> top = Files.list(ROOT);
-                Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
-            for (Path folder : Stream.concat(top, examples)
-                    .map(module -> module.endsWith("test-support") ? module : module.resolve("src"))
+                Stream<Path> examples = Files.list(ROOT.resolve("examples"));
+                Stream<Path> tests = Files.list(ROOT.resolve("tests"))) {
+            for (Path folder : Stream.of(top, examples, tests)
+                    .flatMap(modules -> modules)
+                    .map(module -> module.endsWith("support") ? module : module.resolve("src"))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(folder)) {

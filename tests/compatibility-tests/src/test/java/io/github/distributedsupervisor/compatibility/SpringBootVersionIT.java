@@ -49,7 +49,7 @@ class SpringBootVersionIT {
     }
 
     private static List<String> compileExample(Path folder) throws IOException {
-        String readme = Files.readString(Path.of("../README.md"));
+        String readme = Files.readString(Path.of("../../README.md"));
         int begin = readme.indexOf("@SpringBootApplication\nclass RoomApplication");
         Path source = Files.writeString(
                 folder.resolve("RoomApplication.java"), HEAD + readme.substring(begin, readme.indexOf("```", begin)));

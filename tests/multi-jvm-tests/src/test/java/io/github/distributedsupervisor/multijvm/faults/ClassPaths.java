@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 final class ClassPaths {
 
     /** The jars that {@code .ci/release} builds. */
-    static final Path RELEASE = Path.of("../.releases", System.getProperty("faults.release", "f4f6c828"));
+    static final Path RELEASE = Path.of("../../.releases", System.getProperty("faults.release", "f4f6c828"));
 
-    static final Path BEFORE_ROWS = Path.of("../.releases/2260b4f0");
-    static final Path LAST_RELEASE = Path.of("../.releases/bf1dc271");
+    static final Path BEFORE_ROWS = Path.of("../../.releases/2260b4f0");
+    static final Path LAST_RELEASE = Path.of("../../.releases/bf1dc271");
 
     /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
     private static final String JPA =

@@ -8,6 +8,7 @@
     <groupId>io.github.distributedsupervisor</groupId>
     <artifactId>distributed-supervisor-parent</artifactId>
     <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>multi-jvm-tests</artifactId>

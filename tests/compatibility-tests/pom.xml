@@ -8,6 +8,7 @@
     <groupId>io.github.distributedsupervisor</groupId>
     <artifactId>distributed-supervisor-parent</artifactId>
     <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>compatibility-tests</artifactId>
@@ -16,7 +17,7 @@
   <description>Applications with caches, JPA, amounts of money and other versions of Spring Boot</description>
 
   <!--
-    ./mvnw -Pcompatibility -pl compatibility-tests -am -DskipUnitTests verify
+    ./mvnw -Pcompatibility -pl tests/compatibility-tests -am -DskipUnitTests verify
     With -Dapplication.spring-boot=4.0.7 or 3.5.9, only the applications have that version; the starter is built as always.
     The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command. Those of transactional children
     run only with that PostgreSQL, and need PgBouncer. One of them needs .ci/mariadb.

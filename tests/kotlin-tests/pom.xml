@@ -8,12 +8,13 @@
     <groupId>io.github.distributedsupervisor</groupId>
     <artifactId>distributed-supervisor-parent</artifactId>
     <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>kotlin-tests</artifactId>
 
   <name>kotlin-tests</name>
-  <description>A Kotlin application on two nodes: ./mvnw -Pkotlin -pl kotlin-tests -am -DskipUnitTests verify</description>
+  <description>A Kotlin application on two nodes: ./mvnw -Pkotlin -pl tests/kotlin-tests -am -DskipUnitTests verify</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.function.Executable;
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DatabaseAccountsIT {
 
-    private static final Path EXAMPLE = Path.of("../examples/accounts/target/classes");
+    private static final Path EXAMPLE = Path.of("../../examples/accounts/target/classes");
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int CLIENTS = 2;
 

@@ -8,6 +8,7 @@
     <groupId>io.github.distributedsupervisor</groupId>
     <artifactId>distributed-supervisor-parent</artifactId>
     <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>container-tests</artifactId>
@@ -87,7 +88,7 @@
           <!-- What it tells, or that it was skipped, is to be seen. -->
           <redirectTestOutputToFile>false</redirectTestOutputToFile>
           <systemPropertyVariables>
-            <sample-app.directory>${project.basedir}/../sample-app</sample-app.directory>
+            <sample-app.directory>${project.basedir}/../../sample-app</sample-app.directory>
             <containers.base-image>${containers.base-image}</containers.base-image>
           </systemPropertyVariables>
         </configuration>
