@@ -217,12 +217,12 @@ final class Channel {
             } else if (found == null || found.node() == null) {
                 Whereabouts.Found delayed = found == null ? Whereabouts.Found.ON_ITS_WAY : found;
                 // an attempt that is still under way must not hide why the store has refused the last one
-                delay = delay.pauseMillis() > 0 && delayed.equals(Whereabouts.Found.ON_ITS_WAY) ? delay : delayed;
+                delay = delay.isDelayedByStore() && delayed.equals(Whereabouts.Found.ON_ITS_WAY) ? delay : delayed;
                 pauseLonger();
                 pauseMillis = Math.max(pauseMillis, delayed.pauseMillis());
             } else {
                 route = found.node();
-                delay = delay.pauseMillis() > 0 ? Whereabouts.Found.ON_ITS_WAY : delay;
+                delay = delay.isDelayedByStore() ? Whereabouts.Found.ON_ITS_WAY : delay;
             }
             flush();
         } finally {

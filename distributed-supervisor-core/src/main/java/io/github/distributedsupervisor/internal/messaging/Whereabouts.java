@@ -66,6 +66,10 @@ interface Whereabouts {
             return new Found(true, null, null, why, null, null, REFUSED_MILLIS);
         }
 
+        boolean isDelayedByStore() {
+            return pauseMillis > 0;
+        }
+
         static Found delayed(String why) {
             return new Found(true, null, null, why, null, null, 0);
         }
