@@ -88,9 +88,6 @@ public interface RowTable {
      */
     List<Boolean> save(List<Row> rows);
 
-    /** Writes the rows that are as they were read, if the list has its mark and names this node. */
-    List<Boolean> take(List<Take> takes);
-
     /** What has become of a take that does not wait for the lock of its row. */
     enum Taken {
         WRITTEN,
@@ -99,12 +96,11 @@ public interface RowTable {
         LOCKED
     }
 
-    /** Like {@link #take}, but a locked row holds up neither the others nor a connection, if the database can skip it. */
-    default List<Taken> takeUnlessLocked(List<Take> takes) {
-        return take(takes).stream()
-                .map(written -> written ? Taken.WRITTEN : Taken.REFUSED)
-                .toList();
-    }
+    /**
+     * Writes the rows that are as they were read, if the list has its mark and names this node. A locked row holds up neither
+     * the others nor a connection, if the database can skip it.
+     */
+    List<Taken> take(List<Take> takes);
 
     /** Whether several takes cost less than a call for each. Does not block. */
     boolean takesTogether();

@@ -39,17 +39,17 @@ final class SimulatedRows extends MemoryRows {
     }
 
     @Override
-    public List<Boolean> take(List<Take> takes) {
+    public List<Taken> take(List<Take> takes) {
         takes.forEach(take -> simulation.unrest.access(
                 Unrest.Access.STORE_WRITE, take.row().child().name()));
         return change(takes.stream().map(Take::row).toList(), () -> super.take(takes));
     }
 
-    private List<Boolean> change(List<Row> rows, Supplier<List<Boolean>> statement) {
+    private <T> T change(List<Row> rows, Supplier<T> statement) {
         continues(Group.NONE); // fails without a connection
         simulation.table.mayTimeOut(rows);
         Group list = simulation.database.row();
-        Supplier<List<Boolean>> commit = () -> {
+        Supplier<T> commit = () -> {
             listAtBeginning = list;
             simulation.table.awaitLockOf(rows);
             return statement.get();
@@ -59,7 +59,7 @@ final class SimulatedRows extends MemoryRows {
             simulation.after(simulation.between(0, 6_000), () -> simulation.database.onServer(commit));
             throw SimulatedTransport.NO_ANSWER;
         }
-        List<Boolean> results = commit.get();
+        T results = commit.get();
         if (luck == 1) {
             throw SimulatedTransport.NO_ANSWER;
         }

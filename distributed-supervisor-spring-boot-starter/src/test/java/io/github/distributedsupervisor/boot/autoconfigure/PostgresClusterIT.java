@@ -67,7 +67,7 @@ class PostgresClusterIT extends ClusterServerContract {
                 .toList();
         for (int round = 0; round < ROUNDS; round++) {
             assertThat(database.fencedFor(A).load(NAMES)).hasSameSizeAs(NAMES);
-            assertThat(table.take(takes)).containsOnly(true);
+            assertThat(table.take(takes)).containsOnly(RowTable.Taken.WRITTEN);
             assertThat(table.save(rows)).containsOnly(true);
         }
     }

@@ -77,7 +77,7 @@ abstract class RowTableContract {
     private static void create(RowTable table, Row... rows) {
         assertThat(table.take(
                         Stream.of(rows).map(row -> new Take(row, null, ANY)).toList()))
-                .containsOnly(true);
+                .containsOnly(Taken.WRITTEN);
     }
 
     private static <T, R> List<R> run(boolean together, Function<List<T>, List<R>> statement, List<T> all) {
@@ -156,7 +156,14 @@ abstract class RowTableContract {
                     new Take(running("gone", 6, 9), version(5, 5), ANY));
 
             assertThat(run(together, table::take, takes))
-                    .containsExactly(true, true, false, false, false, false, false);
+                    .containsExactly(
+                            Taken.WRITTEN,
+                            Taken.WRITTEN,
+                            Taken.REFUSED,
+                            Taken.REFUSED,
+                            Taken.REFUSED,
+                            Taken.REFUSED,
+                            Taken.REFUSED);
             assertThat(reads.versions().values())
                     .hasSize(6)
                     .filteredOn(version(6, 9)::equals)
@@ -181,7 +188,7 @@ abstract class RowTableContract {
                                 List.of(
                                         new Take(running("a", 6, 9), version(5, 5), ANY),
                                         new Take(running("b", 6, 9), null, ANY))))
-                        .containsOnly(false);
+                        .containsOnly(Taken.REFUSED);
                 assertThat(table.continues(LIST)).isFalse();
             }
         });
@@ -196,12 +203,14 @@ abstract class RowTableContract {
 
                 CompletableFuture<List<Boolean>> saved = CompletableFuture.supplyAsync(() -> table.save(
                         names.stream().map(name -> running(name, 1, 2)).toList()));
-                List<Boolean> taken = table.take(names.stream()
+                List<Taken> taken = table.take(names.stream()
                         .map(name -> new Take(running(name, 2, 100), version(1, 1), 7))
                         .toList());
 
                 assertThat(saved.join())
-                        .isEqualTo(taken.stream().map(won -> !won).toList());
+                        .isEqualTo(taken.stream()
+                                .map(take -> take != Taken.WRITTEN)
+                                .toList());
             }
         });
     }
@@ -302,11 +311,10 @@ abstract class RowTableContract {
                                 "SELECT 1 FROM supervised_child WHERE cluster_name = ? AND child_name <> 'b' FOR UPDATE",
                                 cluster))
                         .hasSize(2);
-                assertThat(run(together, table::takeUnlessLocked, takes))
+                assertThat(run(together, table::take, takes))
                         .containsExactly(Taken.LOCKED, Taken.WRITTEN, Taken.REFUSED);
             });
-            assertThat(run(together, table::takeUnlessLocked, takes))
-                    .containsExactly(Taken.WRITTEN, Taken.REFUSED, Taken.REFUSED);
+            assertThat(run(together, table::take, takes)).containsExactly(Taken.WRITTEN, Taken.REFUSED, Taken.REFUSED);
         });
     }
 }

@@ -53,11 +53,12 @@ public class MemoryRows implements RowTable {
     }
 
     @Override
-    public List<Boolean> take(List<Take> takes) {
+    public List<Taken> take(List<Take> takes) {
         return access.run(tables -> takes.stream()
                 .map(take -> allows(tables.list(), take)
                         && isAsRead(take, versionOf(tables, take.row().child().name()))
                         && write(tables, take.row()))
+                .map(written -> written ? Taken.WRITTEN : Taken.REFUSED)
                 .toList());
     }
 

@@ -70,7 +70,7 @@ final class Rows {
         this.takes = new Batches<>(
                 timer,
                 take -> Math.max(lightest, take.row().child().content().length),
-                all -> call(() -> table.takeUnlessLocked(all)));
+                all -> call(() -> table.take(all)));
     }
 
     /** An unreadable row gives a placeholder. */

@@ -25,9 +25,8 @@ record UnreadablePurge(RowParts parts, Timer timer, String name) {
         }
         ChildRecord tombstone = tombstoneOver(row);
         RowTable.Take take = new RowTable.Take(RowRules.rowOf(tombstone), row, RowTable.ANY_TERM);
-        RowTable.Taken taken = parts.rows()
-                .query(table -> table.takeUnlessLocked(List.of(take)))
-                .get(0);
+        RowTable.Taken taken =
+                parts.rows().query(table -> table.take(List.of(take))).get(0);
         if (taken == RowTable.Taken.LOCKED) {
             StoreBusyException locked = Rows.locked();
             throw new RecordStoreException(LogText.explain(locked), locked);

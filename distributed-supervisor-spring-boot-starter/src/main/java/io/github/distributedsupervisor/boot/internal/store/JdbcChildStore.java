@@ -111,7 +111,7 @@ public class JdbcChildStore implements BatchStore {
                 (row, number) -> Map.entry(row.getString(1), Objects.requireNonNullElse(row.getBytes(2), new byte[0])));
     }
 
-    private static <T> Map<String, T> named(
+    static <T> Map<String, T> named(
             Statements.Runner runner,
             String select,
             Owner owner,

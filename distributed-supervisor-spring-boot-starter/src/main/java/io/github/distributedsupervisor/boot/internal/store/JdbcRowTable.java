@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -57,12 +58,7 @@ final class JdbcRowTable implements RowTable {
     }
 
     @Override
-    public List<Boolean> take(List<Take> takes) {
-        return takeUnlessLocked(takes).stream().map(Taken.WRITTEN::equals).toList();
-    }
-
-    @Override
-    public List<Taken> takeUnlessLocked(List<Take> takes) {
+    public List<Taken> take(List<Take> takes) {
         return writes.take(takes);
     }
 
@@ -98,10 +94,18 @@ final class JdbcRowTable implements RowTable {
 
     @Override
     public List<Head> sleepingHeads(List<String> names) {
-        // the function keeps the database from using an index on the phase, which has all sleeping children
-        String sql = HEADS + table + Owner.WHERE + " AND UPPER(phase) = 'PASSIVE' AND child_name IN (?"
-                + ", ?".repeat(names.size() - 1) + ")";
-        return statements.of(Purpose.READ).query(sql, HEAD, owner.key(), names);
+        // with a condition on the phase, the database might use the index that has all sleeping children
+        Map<String, Optional<Head>> found = JdbcChildStore.named(
+                statements.of(Purpose.READ),
+                "SELECT child_name, incarnation, revision, due_at, phase FROM " + table,
+                owner,
+                names,
+                (row, number) -> Map.entry(
+                        row.getString(1),
+                        Phase.PASSIVE.name().equals(row.getString(5))
+                                ? Optional.of(HEAD.mapRow(row, number))
+                                : Optional.empty()));
+        return found.values().stream().flatMap(Optional::stream).toList();
     }
 
     @Override

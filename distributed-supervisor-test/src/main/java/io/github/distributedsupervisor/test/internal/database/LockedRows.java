@@ -31,11 +31,11 @@ final class LockedRows extends MemoryRows implements MemoryTransactions.RowLocks
     }
 
     @Override
-    public List<Boolean> take(List<Take> takes) {
+    public List<Taken> take(List<Take> takes) {
         return whenUnlocked(takes.stream().map(Take::row), () -> super.take(takes));
     }
 
-    private List<Boolean> whenUnlocked(Stream<Row> changed, Supplier<List<Boolean>> statement) {
+    private <T> T whenUnlocked(Stream<Row> changed, Supplier<T> statement) {
         List<String> names = changed.map(row -> row.child().name()).toList();
         return store.run(rows -> {
             store.database().awaitUnlocked(rows, names);
