@@ -384,7 +384,7 @@
         <module>tests/kotlin-tests</module>
       </modules>
     </profile>
-    <!-- Listeners with real message brokers: .ci/full brokers -->
+    <!-- Listeners with real message brokers: .ci/full integrations -->
     <profile>
       <id>brokers</id>
       <modules>

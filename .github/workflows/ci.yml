@@ -16,18 +16,32 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # the gate for each change; the parts of the full suite at night and on request
+  plan:
+    runs-on: ubuntu-24.04
+    outputs:
+      scripts: ${{ steps.list.outputs.scripts }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          case $GITHUB_EVENT_NAME in
+            push | pull_request) scripts='["run"]' ;;
+            *) scripts=$(bash .ci/full --list | jq -cRn '["full " + inputs, "staged"]') ;;
+          esac
+          echo "scripts=$scripts" >>"$GITHUB_OUTPUT"
+
   check:
+    needs: plan
     name: ${{ matrix.script }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        # the gate for each change; the parts of the full suite at night and on request
-        script: >-
-          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
-            && '["run"]'
-            || '["full faults", "full faults-older", "full database", "full rows", "full rows-faults", "full rows-guest", "full entities", "full transactions", "full messages", "full tls", "full versions", "full applications", "full brokers", "full deployments", "full simulation", "full stores", "full guest", "full guest-mysql", "full tutorial", "full app", "staged"]') }}
+        script: ${{ fromJSON(needs.plan.outputs.scripts) }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -44,7 +58,7 @@ jobs:
           path: ~/.m2
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - if: matrix.script == 'full guest-mysql'
+      - if: matrix.script == 'full mysql'
         uses: mamba-org/setup-micromamba@v2
       # as root, because the fault tests create network namespaces
       - name: Run .ci/${{ matrix.script }}

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Starts its own PostgreSQL and PgBouncer, which {@code .ci/full guest} installs. */
+/** Starts its own PostgreSQL and PgBouncer, which {@code .ci/full postgresql} installs. */
 @EnabledIfSystemProperty(named = "postgresql.programs", matches = "true")
 class PostgresGuestIT extends GuestContract {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts its own PostgreSQL and PgBouncer, which {@code .ci/full guest} installs. */
+/** Starts its own PostgreSQL and PgBouncer, which {@code .ci/full postgresql} installs. */
 @EnabledIfSystemProperty(named = "postgresql.programs", matches = "true")
 class PostgresSetUpIT extends ServerSetUpContract {
 
