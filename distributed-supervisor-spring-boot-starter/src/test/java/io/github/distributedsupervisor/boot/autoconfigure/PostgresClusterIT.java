@@ -52,8 +52,8 @@ class PostgresClusterIT extends ClusterServerContract {
         // a session publishes its statistics when it ends
         await().until(() -> statistic(own, "n_tup_upd") == 2 * ROUNDS * NAMES.size());
         assertThat(statistic(own, "seq_tup_read + idx_tup_fetch"))
-                .as("a load, a lock, a take and a save for each name, and the planner's look at the index")
-                .isLessThan(4 * ROUNDS * NAMES.size() + 100);
+                .as("a load, a head, a lock, a take and a save for each name, and the planner's look at the index")
+                .isLessThan(5 * ROUNDS * NAMES.size() + 100);
     }
 
     private static void readTakeAndSave(ClusterDatabase database) {
@@ -67,6 +67,7 @@ class PostgresClusterIT extends ClusterServerContract {
                 .toList();
         for (int round = 0; round < ROUNDS; round++) {
             assertThat(database.fencedFor(A).load(NAMES)).hasSameSizeAs(NAMES);
+            assertThat(table.sleepingHeads(NAMES)).hasSize(round == 0 ? NAMES.size() : 0);
             assertThat(table.take(takes)).containsOnly(RowTable.Taken.WRITTEN);
             assertThat(table.save(rows)).containsOnly(true);
         }
