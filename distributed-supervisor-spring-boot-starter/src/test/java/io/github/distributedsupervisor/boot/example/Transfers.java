@@ -20,7 +20,7 @@ class Transfers {
     }
 
     void transfer(String id, String from, String to, long cents) {
-        supervisor.child("account:" + from, Account.class).withdraw(id, cents);
-        supervisor.child("account:" + to, Account.class).deposit(id, cents);
+        supervisor.entity("account", from, Account.class).withdraw(id, cents);
+        supervisor.entity("account", to, Account.class).deposit(id, cents);
     }
 }
