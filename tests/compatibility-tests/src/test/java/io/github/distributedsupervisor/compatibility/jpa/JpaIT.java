@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.distributedsupervisor.compatibility.FullPool;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
@@ -105,10 +106,12 @@ class JpaIT {
         EntityManagerFactory factory = cluster.node(node).applicationContext().getBean(EntityManagerFactory.class);
         Cart called =
                 cluster.supervisor(node).ref("cart:" + id).timeout(timeout).as(Cart.class);
+        FullPool pool = new FullPool();
         Runnable request = () -> {
             try (EntityManager entities = factory.createEntityManager()) {
                 entities.find(Article.class, id);
                 if (openInView) {
+                    pool.awaitOtherHolders();
                     called.lines();
                 }
             }

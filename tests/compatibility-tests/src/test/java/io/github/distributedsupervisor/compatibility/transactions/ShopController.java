@@ -12,6 +12,8 @@ class ShopController {
     private final DistributedSupervisor supervisor;
     private final Articles articles;
 
+    volatile Runnable afterQuery = () -> {};
+
     ShopController(DistributedSupervisor supervisor, Articles articles) {
         this.supervisor = supervisor;
         this.articles = articles;
@@ -26,6 +28,7 @@ class ShopController {
     @PostMapping("/accounts/{id}")
     long deposit(@PathVariable String id, @RequestParam String key, @RequestParam long amount) {
         articles.findById(id);
+        afterQuery.run();
         return supervisor.entity("account", id, Account.class).deposit(key, amount);
     }
 }

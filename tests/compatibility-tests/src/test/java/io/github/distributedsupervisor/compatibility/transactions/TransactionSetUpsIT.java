@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.compatibility.FullPool;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.List;
@@ -113,6 +114,7 @@ class TransactionSetUpsIT {
         shop.start("spring.jpa.open-in-view=true", "distributed-supervisor.call-timeout=3s");
         await().atMost(Shop.PATIENCE)
                 .until(() -> shop.post("/accounts/ann?key=0&amount=1").equals("200 1"));
+        shop.bean(ShopController.class).afterQuery = new FullPool()::awaitOtherHolders;
         List<String> paths = IntStream.rangeClosed(1, 30)
                 .mapToObj(key -> "/accounts/ann?amount=1&key=" + key)
                 .toList();
