@@ -29,6 +29,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 @ValueSource(strings = {"servlet", "reactive"})
 class EventsOverHttpTest {
 
+    /** When a client disconnects, WebFlux and Tomcat now and then both complete its request, whatever the stream is. */
+    private static final String COMPLETED_TWICE = "(?m)^.*CoyoteAdapter.*\\R+.*Calling \\[asyncComplete\\(\\)]"
+            + ".*\\[COMPLETING]\\R(.*\\R){4}.*AsyncContextImpl.setErrorState";
+
     private static ConfigurableApplicationContext server;
 
     @Parameter
@@ -73,6 +77,7 @@ class EventsOverHttpTest {
     private Stream<String> complaints() {
         return output.getAll()
                 .substring(earlierOutput)
+                .replaceAll(COMPLETED_TWICE, "")
                 .lines()
                 .filter(line -> line.matches(".* (WARN|ERROR) .* (o\\.[as]\\.|r\\.|reactor|\\S*StreamEnds).*"));
     }
