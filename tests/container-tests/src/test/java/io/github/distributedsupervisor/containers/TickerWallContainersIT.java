@@ -12,10 +12,8 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.lifecycle.Startables;
 
@@ -26,7 +24,7 @@ class TickerWallContainersIT {
     private static final int EXIT_CODE_OF_SIGTERM = 143;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration SETTLED = Duration.ofSeconds(4);
-    private static final Board NOTHING = new Board(0, 0, Map.of(), Map.of());
+    private static final Board NOTHING = new Board(0, 0, Map.of(), Map.of(), Map.of());
 
     private final List<WallNode> nodes = new ArrayList<>();
     private Future<String> image;
@@ -34,11 +32,7 @@ class TickerWallContainersIT {
 
     @BeforeEach
     void needsDocker() {
-        if (!DockerClientFactory.instance().isDockerAvailable()) {
-            String message = "CONTAINERS SKIPPED: there is no Docker here, so the image of the sample is NOT tested";
-            System.out.println(message);
-            Assumptions.abort(message);
-        }
+        Docker.assumeAvailable();
         Path sample = Path.of(System.getProperty("sample-app.directory"));
         image = new ImageFromDockerfile()
                 .withFileFromPath("Dockerfile", sample.resolve("Dockerfile"))

@@ -2,10 +2,6 @@ package io.github.distributedsupervisor.containers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,7 +24,6 @@ final class WallNode extends GenericContainer<WallNode> {
     private static final long MEMORY = 768L * 1024 * 1024;
     private static final Path LOGS = Path.of("target", "container-logs");
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final MemberNetwork network;
     private final String name;
     private final int number;
@@ -85,18 +80,7 @@ final class WallNode extends GenericContainer<WallNode> {
     }
 
     Board board() {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + getHost() + ":" + getMappedPort(PAGE) + "/api/board"))
-                .timeout(Duration.ofSeconds(5))
-                .build();
-        try {
-            return Board.of(http.send(request, BodyHandlers.ofString()).body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return Board.at(getHost(), getMappedPort(PAGE));
     }
 
     void cutOff() {
