@@ -103,20 +103,7 @@ class ConsoleBrowserIT {
 
     private static void console(ConfigurableApplicationContext node, String query) {
         browser.open(address(node, "/supervisor/" + query));
-        awaitText("#link", "Live");
-    }
-
-    private static String text(String selector) {
-        return browser.run("return document.querySelector(arguments[0])?.textContent ?? ''", selector)
-                .asString();
-    }
-
-    private static void awaitText(String selector, String part) {
-        await().untilAsserted(() -> assertThat(text(selector)).contains(part));
-    }
-
-    private static void click(String selector) {
-        browser.run("document.querySelector(arguments[0]).click()", selector);
+        browser.awaitText("#link", "Live");
     }
 
     private static List<String> names() {
@@ -129,27 +116,27 @@ class ConsoleBrowserIT {
     @Test
     void wallLeadsToConsole() {
         browser.open(address(writer, "/"));
-        awaitText("#running", "24");
+        browser.awaitText("#running", "24");
 
-        click("footer a[href='supervisor/']");
+        browser.click("footer a[href='supervisor/']");
 
-        awaitText("#link", "Live");
-        awaitText("#verdict", "children run");
-        assertThat(text("#nodes")).contains("writer", "reader");
+        browser.awaitText("#link", "Live");
+        browser.awaitText("#verdict", "children run");
+        assertThat(browser.text("#nodes")).contains("writer", "reader");
     }
 
     @Test
     void wallLeadsVisitorThroughFailover() {
         browser.open(address(writer, "/"));
-        awaitText("#guide [aria-current]", "kill it");
+        browser.awaitText("#guide [aria-current]", "kill it");
         ConfigurableApplicationContext victim = node(cluster, port, "victim", "read_only", "");
         try {
-            awaitText("#node-count", "3");
+            browser.awaitText("#node-count", "3");
             victim.getBean(HazelcastInstance.class).getLifecycleService().terminate();
 
-            awaitText("#guide [aria-current]", "what happened");
-            click("#guide a");
-            awaitText("#news", "victim");
+            browser.awaitText("#guide [aria-current]", "what happened");
+            browser.click("#guide a");
+            browser.awaitText("#news", "victim");
         } finally {
             victim.close();
         }
@@ -159,14 +146,14 @@ class ConsoleBrowserIT {
     @Test
     void showsACrashWithinTwoSeconds() {
         console(writer, "?search=BRENT");
-        awaitText("#rows", "BRENT");
+        browser.awaitText("#rows", "BRENT");
         long fastest = Long.MAX_VALUE;
         for (int i = 1; i <= 3; i++) {
             String restarts = Integer.toString(i);
             long begin = System.nanoTime();
             supervisor.cast("BRENT", new Crash("for the test"));
             await().pollInterval(Duration.ofMillis(20))
-                    .until(() -> text("#rows td:last-child").equals(restarts));
+                    .until(() -> browser.text("#rows td:last-child").equals(restarts));
             fastest = Math.min(fastest, System.nanoTime() - begin);
             await().until(() ->
                     supervisor.whereis("BRENT").orElseThrow().status().name().equals("RUNNING"));
@@ -179,10 +166,10 @@ class ConsoleBrowserIT {
         console(writer, "");
         browser.run("const search = document.querySelector('#search'); search.value = 'guest-';"
                 + " search.dispatchEvent(new Event('input'))");
-        awaitText("#matches", "60 children found, page 1 of 2");
-        click("[data-column=name] button"); // descending
+        browser.awaitText("#matches", "60 children found, page 1 of 2");
+        browser.click("[data-column=name] button"); // descending
         await().until(() -> names().get(0).equals("guest-59"));
-        click("#next");
+        browser.click("#next");
         await().until(() -> names().size() == 10);
         String copied = browser.run("return location.href").asString();
 
@@ -193,7 +180,7 @@ class ConsoleBrowserIT {
         assertThat(names()).startsWith("guest-09").endsWith("guest-00");
         assertThat(browser.run("return document.querySelector('#search').value").asString())
                 .isEqualTo("guest-");
-        click("#previous");
+        browser.click("#previous");
         await().until(() -> names().size() == 50);
     }
 
@@ -204,7 +191,7 @@ class ConsoleBrowserIT {
 
         console(writer, "?child=EURUSD");
 
-        awaitText("#drawer summary", markup);
+        browser.awaitText("#drawer summary", markup);
         assertThat(browser.run("return document.querySelectorAll('#drawer img, #drawer b').length")
                         .asInt())
                 .isZero();
@@ -214,17 +201,17 @@ class ConsoleBrowserIT {
     void timelineTellsWhatHappenedToChild() {
         console(writer, "?child=COPPER");
 
-        awaitText("#drawer .timeline", "Started on ");
+        browser.awaitText("#drawer .timeline", "Started on ");
     }
 
     @Test
     void readersSeeWhatLosingANodeWouldMean() throws IOException {
         console(reader, "");
 
-        click("[aria-label='What if writer is lost']");
+        browser.click("[aria-label='What if writer is lost']");
 
-        awaitText("#confirm-text", "on reader");
-        assertThat(text("#confirm-text")).contains("children would move to it");
+        browser.awaitText("#confirm-text", "on reader");
+        assertThat(browser.text("#confirm-text")).contains("children would move to it");
         assertAccessible("what if");
         browser.press(ESCAPE);
     }
@@ -237,10 +224,10 @@ class ConsoleBrowserIT {
         await().until(() -> names().equals(List.of("guest-42")));
         tabTo("guest-42");
         browser.press(ENTER);
-        awaitText("#drawer .actions", "Terminate");
+        browser.awaitText("#drawer .actions", "Terminate");
         tabTo("Terminate …");
         browser.press(ENTER);
-        awaitText("#confirm-text", "It ends for good");
+        browser.awaitText("#confirm-text", "It ends for good");
         browser.press(ESCAPE);
         assertThat(supervisor.whereis("guest-42")).isPresent();
         assertThat(focused()).isEqualTo("Terminate …");
@@ -250,8 +237,8 @@ class ConsoleBrowserIT {
         browser.press(ENTER);
 
         await().until(() -> supervisor.whereis("guest-42").isEmpty());
-        awaitText("#notice", "guest-42 has ended");
-        awaitText("#none", "No child matches");
+        browser.awaitText("#notice", "guest-42 has ended");
+        browser.awaitText("#none", "No child matches");
         supervisor.startChild(ChildSpec.of("guest").name("guest-42"));
     }
 
@@ -269,11 +256,11 @@ class ConsoleBrowserIT {
     @Test
     void readOnlyConsoleOffersAndAcceptsNoActions() {
         console(reader, "?child=COPPER");
-        awaitText("#drawer .facts", "Mailbox");
+        browser.awaitText("#drawer .facts", "Mailbox");
 
-        assertThat(text("#drawer .actions")).isEmpty();
-        assertThat(text("#nodes")).doesNotContain("Drain");
-        assertThat(text("#footer")).contains("Read-only");
+        assertThat(browser.text("#drawer .actions")).isEmpty();
+        assertThat(browser.text("#nodes")).doesNotContain("Drain");
+        assertThat(browser.text("#footer")).contains("Read-only");
         assertThat(browser.run("return fetch('data/child?name=COPPER&action=terminate', {method: 'POST',"
                                 + " headers: {'X-Supervisor-Console': '1'}}).then(answer => answer.status)")
                         .asInt())
@@ -317,16 +304,16 @@ class ConsoleBrowserIT {
                 browser.preferColours(scheme);
                 browser.resize(width, 900);
                 browser.open(address(writer, "/"));
-                awaitText("#running", "24");
+                browser.awaitText("#running", "24");
                 assertAccessible("wall, " + scheme + ", " + width);
                 console(writer, "?status=RUNNING&node=writer");
-                awaitText("#rows", "guest");
+                browser.awaitText("#rows", "guest");
                 assertAccessible("console, " + scheme + ", " + width);
                 console(writer, "?child=WHEAT");
-                awaitText("#drawer .failures", "for the test");
+                browser.awaitText("#drawer .failures", "for the test");
                 assertAccessible("child, " + scheme + ", " + width);
-                click("#drawer .actions button:nth-child(2)");
-                awaitText("#confirm-title", "Move");
+                browser.click("#drawer .actions button:nth-child(2)");
+                browser.awaitText("#confirm-title", "Move");
                 assertAccessible("confirmation, " + scheme + ", " + width);
             }
         }

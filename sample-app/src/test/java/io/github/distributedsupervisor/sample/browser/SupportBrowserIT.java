@@ -89,20 +89,7 @@ class SupportBrowserIT {
     private static void open(String query) {
         int port = ((WebServerApplicationContext) shop).getWebServer().getPort();
         browser.open("http://localhost:" + port + "/supervisor/" + query);
-        awaitText("#link", "Live");
-    }
-
-    private static String text(String selector) {
-        return browser.run("return document.querySelector(arguments[0])?.textContent ?? ''", selector)
-                .asString();
-    }
-
-    private static void awaitText(String selector, String part) {
-        await().untilAsserted(() -> assertThat(text(selector)).contains(part));
-    }
-
-    private static void click(String selector) {
-        browser.run("document.querySelector(arguments[0]).click()", selector);
+        browser.awaitText("#link", "Live");
     }
 
     /** No markup has become an element, no card is shown, and the page fits each screen. */
@@ -111,7 +98,7 @@ class SupportBrowserIT {
                         .asInt())
                 .isZero();
         assertThat(browser.run("return document.title").asString()).doesNotContain("harmed");
-        assertThat(text("body")).doesNotContain(PAYMENT.card());
+        assertThat(browser.text("body")).doesNotContain(PAYMENT.card());
         for (int width : List.of(390, 1280)) {
             browser.preferColours(width < 700 ? "dark" : "light");
             browser.resize(width, 900);
@@ -134,10 +121,12 @@ class SupportBrowserIT {
 
     private static void showState(String id) {
         open("?child=cart:" + id);
-        awaitText("#drawer .state", "Saved state");
-        assertThat(text("#drawer .state .content")).as("before somebody asks").isEmpty();
-        click("#drawer .state button");
-        awaitText("#drawer .state", "Read again");
+        browser.awaitText("#drawer .state", "Saved state");
+        assertThat(browser.text("#drawer .state .content"))
+                .as("before somebody asks")
+                .isEmpty();
+        browser.click("#drawer .state button");
+        browser.awaitText("#drawer .state", "Read again");
     }
 
     @Test
@@ -151,7 +140,7 @@ class SupportBrowserIT {
 
         showState("ann");
 
-        assertThat(text("#drawer .tree"))
+        assertThat(browser.text("#drawer .tree"))
                 .contains("note: \"" + SCRIPT + "\"", SCRIPT + ": 1", "holder: \"Ann\"", "card: hidden")
                 .contains("50 more parts are left out", "and 100 more characters", "refers to an object around it");
         assertThat(browser.run("return fetch('data/state?name=cart:ann').then(answer => answer.text())")
@@ -159,7 +148,7 @@ class SupportBrowserIT {
                 .contains("Ann")
                 .doesNotContain(PAYMENT.card());
         assertSound("state", "#drawer .state");
-        assertThat(text("#drawer .tree"))
+        assertThat(browser.text("#drawer .tree"))
                 .as("after the page has refreshed itself")
                 .contains("Ann");
         assertThat(supervisor.whereis("cart:ann").orElseThrow().incarnation()).isEqualTo(incarnation);
@@ -177,8 +166,8 @@ class SupportBrowserIT {
 
         showState("old");
 
-        assertThat(text("#drawer .state [role=alert]")).contains("does not have the class", "Removed");
-        assertThat(text("#drawer .tree")).contains("a note", "holder: not shown", "card: not shown");
+        assertThat(browser.text("#drawer .state [role=alert]")).contains("does not have the class", "Removed");
+        assertThat(browser.text("#drawer .tree")).contains("a note", "holder: not shown", "card: not shown");
         assertSound("class-gone", "#drawer .state");
     }
 
@@ -199,34 +188,34 @@ class SupportBrowserIT {
 
         open("");
 
-        awaitText("#backlog", "2 are due, 1 is delayed, 2 are dead letters");
-        assertThat(text("#failed-messages li"))
+        browser.awaitText("#backlog", "2 are due, 1 is delayed, 2 are dead letters");
+        assertThat(browser.text("#failed-messages li"))
                 .contains(
                         "to cart:bob", "[" + SCRIPT + ", Payment[holder=Ann, card=(hidden)]]", "cannot sell " + SCRIPT);
-        assertThat(text("#verdict")).isEqualTo("2 durable messages are dead letters");
+        assertThat(browser.text("#verdict")).isEqualTo("2 durable messages are dead letters");
         assertSound("messages", "#messages");
-        click("#failed-messages a");
-        awaitText("#drawer .failures", "cannot sell " + SCRIPT);
-        click("#drawer .close");
+        browser.click("#failed-messages a");
+        browser.awaitText("#drawer .failures", "cannot sell " + SCRIPT);
+        browser.click("#drawer .close");
 
         ShopApplication.BROKEN.clear();
         act("Repeat", "cart:bob");
         await().untilAsserted(() ->
                 assertThat(supervisor.entity("cart", "bob", Cart.class).items()).containsExactly(SCRIPT, "tea"));
-        await().untilAsserted(() -> assertThat(text("#failed-messages")).doesNotContain("cart:bob"));
+        await().untilAsserted(() -> assertThat(browser.text("#failed-messages")).doesNotContain("cart:bob"));
         act("Discard", "cart:eve");
         await().untilAsserted(() ->
                 assertThat(supervisor.entity("cart", "eve", Cart.class).items()).containsExactly("tea"));
-        await().untilAsserted(() -> assertThat(text("#backlog")).isEqualTo("1 is delayed."));
-        assertThat(text("#verdict")).doesNotContain("dead");
+        await().untilAsserted(() -> assertThat(browser.text("#backlog")).isEqualTo("1 is delayed."));
+        assertThat(browser.text("#verdict")).doesNotContain("dead");
     }
 
     private static void act(String action, String receiver) throws IOException {
-        click("#failed-messages [aria-label^=" + action + "]");
-        awaitText("#confirm-title", action + ": Message");
+        browser.click("#failed-messages [aria-label^=" + action + "]");
+        browser.awaitText("#confirm-title", action + ": Message");
         assertSound("confirm-" + action, "#confirm");
-        assertThat(text("#confirm-title")).contains(receiver);
-        click("#confirm-go");
-        awaitText("#notice", action.equals("Repeat") ? "is repeated" : "is discarded");
+        assertThat(browser.text("#confirm-title")).contains(receiver);
+        browser.click("#confirm-go");
+        browser.awaitText("#notice", action.equals("Repeat") ? "is repeated" : "is discarded");
     }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.sample.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -109,6 +110,19 @@ public final class Browser implements AutoCloseable {
     /** Runs the body of a function in the page and returns its result, also that of a promise. */
     public JsonNode run(String script, Object... arguments) {
         return send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(arguments)));
+    }
+
+    String text(String selector) {
+        return run("return document.querySelector(arguments[0])?.textContent ?? ''", selector)
+                .asString();
+    }
+
+    void awaitText(String selector, String part) {
+        await().untilAsserted(() -> assertThat(text(selector)).contains(part));
+    }
+
+    void click(String selector) {
+        run("document.querySelector(arguments[0]).click()", selector);
     }
 
     /** Presses keys one after the other, wherever the focus is. */
