@@ -47,10 +47,8 @@ public record ChildDifferences(ChildHost host, NodeDirectory directory) {
                             && request.coordinator()
                                     .equals(view.coordinatorOf(
                                             Integer.toString(partition), partitions.ownerOf(child.name))));
-            // a child that is leaving stays here until after its last change, which the coordinator may have read
-            boolean unexpected =
-                    isMeant && (!child.leaving() || child.abandoned()) && !expected.containsKey(child.name);
-            if (unexpected) {
+            // a stopped child stays here until after its last change, which the coordinator may have read
+            if (isMeant && !expected.containsKey(child.name) && !child.hasStopped()) {
                 note(differences, child.name, child.record().incarnation());
             }
         });

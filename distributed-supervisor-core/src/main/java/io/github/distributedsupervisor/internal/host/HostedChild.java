@@ -115,6 +115,11 @@ public final class HostedChild {
         return seen == Stage.LEAVING || seen == Stage.GONE;
     }
 
+    /** Whether it is leaving, and no thread runs its code. */
+    public boolean hasStopped() {
+        return leaving() && process.whenIdle().isDone();
+    }
+
     /** Whether it ignored its interruption when it was stopped. */
     public boolean abandoned() {
         return abandoned;
