@@ -1,6 +1,7 @@
 # Two replicas and one PostgreSQL, at http://localhost:8080 and http://localhost:8081:
 #   ./mvnw -pl sample-app -am -DskipTests package && docker compose -f sample-app/compose.yaml up --build
 # Then try "docker compose -f sample-app/compose.yaml kill node-1", or "stop database".
+# A killed container takes its address with it, so its feeds continue on the other node only after about 20 s.
 name: ticker-wall
 
 x-node: &node
