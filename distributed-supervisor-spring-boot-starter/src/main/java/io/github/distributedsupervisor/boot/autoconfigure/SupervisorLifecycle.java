@@ -100,8 +100,9 @@ final class SupervisorLifecycle
     private static void drain(RunningSupervisor leaving) {
         if (!leaving.supervisor().drain(leaving.drainTimeout())) {
             LOGGER.warn(
-                    "Not all children of the supervisor '{}' had left within {}; the rest is stopped and starts anew"
-                            + " elsewhere. Consider a longer distributed-supervisor.drain-timeout.",
+                    "Not all children of the supervisor '{}' had left; the rest is stopped and starts anew elsewhere."
+                            + " The warnings before this one say why. If the children needed more than {}, raise"
+                            + " distributed-supervisor.drain-timeout.",
                     leaving.supervisor().name(),
                     leaving.drainTimeout());
         }
