@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.apache.fory.Fory;
 import org.apache.fory.ThreadSafeFory;
 import org.apache.fory.collection.ObjectArray;
@@ -25,6 +26,7 @@ public final class ForyMessageCodec implements MessageCodec {
 
     private static final int DEEPEST = 100;
 
+    private final ClassLoader classLoader;
     private final AllowedTypes allowedTypes;
     private final ThreadSafeFory reader;
     /** A Fory that has read an earlier version of a class would describe the elements that it writes by that version. */
@@ -39,6 +41,7 @@ public final class ForyMessageCodec implements MessageCodec {
 
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public ForyMessageCodec(ClassLoader classLoader, Set<String> packages) {
+        this.classLoader = classLoader;
         this.allowedTypes = new AllowedTypes(packages);
         this.reader = newFory(classLoader, allowedTypes);
         this.writer = newFory(classLoader, allowedTypes);
@@ -80,7 +83,7 @@ public final class ForyMessageCodec implements MessageCodec {
             throw new InvalidMessageException(Refusals.ofClass(value.getClass().getName()), null);
         }
         try {
-            return writer.serialize(value);
+            return withClassLoader(() -> writer.serialize(value));
         } catch (Throwable e) {
             writer.execute(each -> {
                 each.getWriteContext().getGenerics().reset(); // Fory would apply them to the next value
@@ -125,10 +128,30 @@ public final class ForyMessageCodec implements MessageCodec {
         try {
             return SimpleValues.isOne(bytes)
                     ? SimpleValues.decode(bytes)
-                    : reader.execute(each -> read(each, bytes, check));
+                    : withClassLoader(() -> reader.execute(each -> read(each, bytes, check)));
         } catch (Throwable e) {
             rethrowIfFatal(e);
-            throw new InvalidMessageException("cannot decode a message: " + Refusals.reasonOf(e), e);
+            ClassCastException cast = Failures.causeOf(e, ClassCastException.class);
+            String reason = cast == null
+                    ? Refusals.reasonOf(e)
+                    : cast.getMessage() + "; if a field has changed, give it its earlier type again";
+            throw new InvalidMessageException("cannot decode a message: " + reason, e);
+        }
+    }
+
+    /** On JDK 25, the code that Fory generates asks the thread's class loader for a class that is not public. */
+    private <T extends @Nullable Object> T withClassLoader(Supplier<T> work) {
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        try {
+            thread.setContextClassLoader(classLoader);
+        } catch (SecurityException e) { // a few threads of the JDK keep theirs
+            return work.get();
+        }
+        try {
+            return work.get();
+        } finally {
+            thread.setContextClassLoader(own);
         }
     }
 

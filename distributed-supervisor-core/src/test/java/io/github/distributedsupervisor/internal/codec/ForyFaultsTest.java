@@ -53,6 +53,18 @@ class ForyFaultsTest {
     }
 
     @Test
+    void findsAClassThatIsNotPublicWhateverClassLoaderTheThreadHas() {
+        String body = "static class Box { private String content; public String toString() { return content; } }"
+                + " static Object value() { Box box = new Box(); box.content = \"tea\"; return box; }";
+        ClassLoader own = Thread.currentThread().getContextClassLoader();
+
+        byte[] bytes = inEarlierFormat(body).write();
+
+        assertThat(inEarlierFormat(body).codec().decode(bytes)).hasToString("tea");
+        assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(own);
+    }
+
+    @Test
     void whatIsWrittenDoesNotDependOnWhatWasRead() {
         String order =
                 " static Object value() { Line line = new Line(); line.change(); return new ArrayList<>(List.of(line)); }";
