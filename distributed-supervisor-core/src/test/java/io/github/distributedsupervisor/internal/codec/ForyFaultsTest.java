@@ -44,11 +44,16 @@ class ForyFaultsTest {
         DefaultCodec after =
                 Versions.compile(folder, classes.formatted("Number")).codec();
 
+        // on JDK 25, Fory does cast, and its exception does not name the field
+        String cause = Runtime.version().feature() < 25
+                ? "'content' of shop.App$Box cannot hold a java.lang.String"
+                : "Cannot cast java.lang.String to java.lang.Number";
+
         for (Object value : before.<List<Object>>get("values")) {
             byte[] bytes = before.codec().encode(value);
             assertThatThrownBy(() -> after.decodeLeniently(bytes, Object.class))
                     .isInstanceOf(InvalidMessageException.class)
-                    .hasMessageContaining("'content' of shop.App$Box cannot hold a java.lang.String");
+                    .hasMessageContainingAll(cause, "give it its earlier type again");
         }
     }
 
