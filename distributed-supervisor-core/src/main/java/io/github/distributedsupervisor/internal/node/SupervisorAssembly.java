@@ -383,7 +383,7 @@ public final class SupervisorAssembly {
         runtime.get().attach();
         channels.get().start();
         if (plan.bottleneck() != null || plan.store() != null) {
-            bottlenecks.watch(() -> bottleneck(plan, context), threads.timer().on(threads.queries()));
+            bottlenecks.watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
         }
         return supervisor.get();
     }
