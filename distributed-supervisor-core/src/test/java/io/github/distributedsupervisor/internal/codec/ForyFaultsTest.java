@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,21 @@ class ForyFaultsTest {
 
         assertThat(inEarlierFormat(body).codec().decode(bytes)).hasToString("tea");
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(own);
+    }
+
+    @Test
+    void worksOnAThreadThatRefusesAnotherClassLoader() throws Exception {
+        ForyMessageCodec codec = new ForyMessageCodec(getClass().getClassLoader(), Set.of());
+        FutureTask<Object> copy = new FutureTask<>(() -> codec.decode(codec.encode(List.of("tea"))));
+
+        new Thread(copy) {
+            @Override
+            public void setContextClassLoader(ClassLoader loader) {
+                throw new SecurityException("setContextClassLoader");
+            }
+        }.start();
+
+        assertThat(copy.get()).isEqualTo(List.of("tea"));
     }
 
     @Test
