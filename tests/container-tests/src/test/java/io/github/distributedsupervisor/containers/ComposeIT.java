@@ -69,7 +69,7 @@ class ComposeIT {
                         assertThat(ticks).as(feed).isGreaterThan(before.ticks().get(feed)));
     }
 
-    /** Waits until the nodes with these ports share all children and no longer move them. */
+    /** Waits until the nodes with these ports have shared all children for three seconds. */
     private static Board awaitOnce(int... ports) {
         List<String> names =
                 IntStream.of(ports).mapToObj(port -> "node-" + port).toList();
