@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** docs/performance.md shows how to run this with more nodes. */
+/** Runs with more nodes if you pass their numbers, as in {@code -Dsimulation.nodes=50,100}. */
 @Tag("slow")
 class LargeClusterTest {
 
