@@ -45,6 +45,9 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
     private final AtomicReference<Demand> demand = new AtomicReference<>(Demand.NONE);
     private final AtomicBoolean submitted = new AtomicBoolean();
+    /** Separate, because a read that waits for the child's thread must not hold back the demand that this thread waits for. */
+    private final AtomicBoolean submittedBeside = new AtomicBoolean();
+
     private final AtomicInteger quietTicks = new AtomicInteger();
     /** False while the publisher has only computed elements on request, and only for this subscriber. */
     private volatile boolean mayBeShared;
@@ -175,18 +178,21 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
             if (blocks) {
                 besideTheChild(this::cancelSource);
             }
-        } else if (demand.get() == Demand.NONE
-                && subscription.get() != null
-                && stream.hasRoom()
-                && submitted.compareAndSet(false, true)) {
-            if (mayBlockTheChild()) {
-                besideTheChild(() -> {
-                    submitted.set(false);
-                    request();
-                });
-            } else {
+        } else if (demand.get() == Demand.NONE && subscription.get() != null && stream.hasRoom()) {
+            submitRead();
+        }
+    }
+
+    private void submitRead() {
+        if (arrival != Arrival.FROM_OTHER_THREAD) {
+            if (submitted.compareAndSet(false, true)) {
                 work().submit(this::readMore);
             }
+        } else if (submittedBeside.compareAndSet(false, true)) {
+            besideTheChild(() -> {
+                submittedBeside.set(false);
+                request();
+            });
         }
     }
 
@@ -256,6 +262,9 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
             request();
         }
         stream.flush();
+        if (arrival == Arrival.FROM_OTHER_THREAD && demand.get() == Demand.ENDED) {
+            cancelSource(); // whoever has ended the stream meanwhile may have left that to the next element
+        }
     }
 
     /** The backlog that a slow subscriber leaves behind is not pushed. All at once, it would make the others fail. */
