@@ -18,12 +18,10 @@ final class SupervisedCarts implements Carts {
                     "logging.config=classpath:logback-warnings.xml",
                     "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
                     "spring.datasource.username=postgres",
-                    "distributed-supervisor.defaults=v0.3",
+                    "distributed-supervisor.defaults=v0.4",
                     "distributed-supervisor.call-timeout=1m",
                     "distributed-supervisor.cluster.type=database",
-                    "distributed-supervisor.cluster.records=database",
                     "distributed-supervisor.cluster.name=${carts.cluster:carts}",
-                    "distributed-supervisor.store.type=jdbc",
                     "distributed-supervisor.store.initialize-schema=always")
             .run();
 
