@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.decisions.Reconciler;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.List;
@@ -342,7 +343,9 @@ public final class ReconcileLoop {
             action.run();
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.warn("cannot compare the records with the cluster, and will try again: {}", e.toString());
+                LOG.warn(
+                        "cannot compare the records with the cluster, and will try again: {}",
+                        LogText.of(LogText.explain(e)));
                 LOG.debug("cannot compare the records with the cluster", e);
                 againAfter(RETRY_MILLIS);
             }

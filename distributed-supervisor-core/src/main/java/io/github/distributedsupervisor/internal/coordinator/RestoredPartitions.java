@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Hosts;
 import io.github.distributedsupervisor.internal.records.RecordUpkeep;
 import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.HashSet;
 import java.util.List;
@@ -237,7 +238,7 @@ public final class RestoredPartitions {
             Thread.currentThread().interrupt();
         } catch (Throwable e) { // an error too, because the attempt must be repeated
             if (finished(Set.of(), e)) {
-                LOG.warn("the children in the store cannot be restored yet: {}", e.toString());
+                LOG.warn("the children in the store cannot be restored yet: {}", LogText.of(LogText.explain(e)));
             }
             LOG.debug("the children in the store cannot be restored yet", e);
         } finally {

@@ -2,14 +2,19 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.internal.coordinator.ReconcileLoop;
 import io.github.distributedsupervisor.internal.records.PoisonSuspicion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** The cluster may change while a pass reads records. After the death of a node, that takes about a second. */
 class SlowReadTest {
@@ -65,6 +70,26 @@ class SlowReadTest {
 
         simulation.runFor(3 * Simulation.SWEEP);
         assertThat(threads.reads()).isGreaterThan(before);
+    }
+
+    @Test
+    void warningAboutALateReadNamesItsCause() {
+        Logger logger = (Logger) LoggerFactory.getLogger(ReconcileLoop.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        try {
+            SimulatedNode node = simulation.nodes().get(0);
+            node.threads().slowDownReads(10_000);
+            node.parts().checks().all();
+            simulation.runFor(5_000);
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("Hazelcast did not answer within"));
     }
 
     /** The answer comes after the next sweep is due. */
