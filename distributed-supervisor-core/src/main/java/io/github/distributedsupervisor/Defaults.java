@@ -7,7 +7,7 @@ import java.util.List;
  * behaves until the application chooses the newer defaults. A setting that is given explicitly always wins.
  *
  * <pre>{@code
- * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_4).build();
+ * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_5).build();
  * }</pre>
  */
 public enum Defaults {
@@ -21,13 +21,16 @@ public enum Defaults {
     V0_3("v0.3"),
 
     /**
-     * Recommended. In addition to {@link #V0_3}, a durable child saves its reminders with its state, {@link ChildContext#self}
+     * In addition to {@link #V0_3}, a durable child saves its reminders with its state, {@link ChildContext#self}
      * creates no child, only the user and tenant that made a call get its receipt, a failed commit
      * takes back the state, a default method that may hide a key is refused, and the starter refuses unresolved placeholders
      * and answers a lost answer with status 410. In the starter, {@code cluster.type: database} then implies the JDBC
      * store, rows that own the children of a new cluster, and a call timeout that outlasts a failover.
      */
-    V0_4("v0.4");
+    V0_4("v0.4"),
+
+    /** Recommended. It includes {@link #V0_4}. */
+    V0_5("v0.5");
 
     private final String text;
 
