@@ -45,6 +45,9 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <fory.version>1.6.0</fory.version>
+    <!-- Later versions of jOOQ need JDK 21. -->
+    <jooq.version>3.19.40</jooq.version>
+    <mybatis.version>3.5.19</mybatis.version>
     <archunit.version>1.5.1</archunit.version>
     <kubernetes-client.version>25.0.0</kubernetes-client.version>
     <jmh.version>1.37</jmh.version>

@@ -163,6 +163,45 @@
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: a turn writes its row after the last flush of Hibernate, and notices the SQL of jOOQ and MyBatis. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.transaction</groupId>
+      <artifactId>jakarta.transaction-api</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.jooq</groupId>
+      <artifactId>jooq</artifactId>
+      <version>${jooq.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>${mybatis.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
     <!-- Only for javac: the health classes of Spring Boot carry Jackson annotations. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -300,6 +339,12 @@
           <!-- Most applications do not have these. Other modules test the starter with them. -->
           <classpathDependencyExcludes>
             <exclude>javax.cache:cache-api</exclude>
+            <exclude>org.springframework:spring-orm</exclude>
+            <exclude>org.hibernate.orm:hibernate-core</exclude>
+            <exclude>jakarta.persistence:jakarta.persistence-api</exclude>
+            <exclude>jakarta.transaction:jakarta.transaction-api</exclude>
+            <exclude>org.jooq:jooq</exclude>
+            <exclude>org.mybatis:mybatis</exclude>
             <exclude>org.jetbrains.kotlin:kotlin-stdlib</exclude>
             <exclude>org.jetbrains.kotlinx:kotlinx-coroutines-core-jvm</exclude>
           </classpathDependencyExcludes>

@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.calls.DerivedContext;
 import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     private final Set<String> messagePackages = new TreeSet<>();
     private final Set<String> answers = new TreeSet<>();
     private final Map<String, ContextPropagator> propagators = new LinkedHashMap<>();
+    private final Map<String, BiFunction<String, String, @Nullable Object>> derived = new LinkedHashMap<>();
     private final Map<String, ExceptionForm<?>> exceptionForms = new LinkedHashMap<>();
     private @Nullable MessageCodec codec;
     private @Nullable MessageObserver observer;
@@ -215,6 +218,26 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
     }
 
     /**
+     * Gives all code of a child a value that follows from its id, such as its tenant. Unlike the value of a caller, it also
+     * reaches the constructor, {@code onStart}, reminders, timers and {@code onStop}. It replaces the value of the caller.
+     *
+     * <pre>{@code
+     * builder.deriveContext("tenant", (type, id) -> type.equals("cart") ? id.substring(0, id.indexOf('/')) : null);
+     * }</pre>
+     *
+     * @param context the name of a {@linkplain #propagate propagated} value
+     * @param value gets the type and the id of each child that starts. With null, the child keeps the values of its callers. An
+     *     exception fails the start
+     * @return this
+     * @since 0.5.0
+     */
+    public DistributedSupervisorBuilder deriveContext(
+            String context, BiFunction<String, String, @Nullable Object> value) {
+        derived.put(Objects.requireNonNull(context), Objects.requireNonNull(value));
+        return this;
+    }
+
+    /**
      * Lets a timeout name what the children of this node may be waiting for, such as an exhausted connection pool. Callers on
      * other nodes get the text too. By default there is none.
      *
@@ -309,7 +332,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
         Settings settings = store instanceof ClusterDatabase database ? settingsWith(database) : settings();
         CallRules calls = CallRules.of(
                 answers,
-                List.copyOf(propagators.values()),
+                DerivedContext.combine(propagators, derived),
                 new ExceptionClasses(classLoader, messagePackages, exceptionForms),
                 messageCodec,
                 settings.sizeLimits(),

@@ -31,7 +31,7 @@ final class WaitsAndQueues {
             "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
             // timeout
             "TransactionQueue", // a permit for the transaction after a method: 2 s
-            "TransactionalCommits", // a change of the host, before the row is written: 2 s
+            "TransactionOfTurn", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s
             "StoreReader"); // all names: 30 s; up to 100 records: 10 s, then each half of them
 

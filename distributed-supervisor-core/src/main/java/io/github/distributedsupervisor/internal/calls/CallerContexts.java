@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +28,36 @@ public final class CallerContexts {
     private final MessageCodec codec;
     private final SizeLimits limits;
 
+    /** The values that one child has in place of those of its callers, by the name of their context. */
+    private final Map<String, Object> derived;
+
     public CallerContexts(List<ContextPropagator> propagators, MessageCodec codec, SizeLimits limits) {
+        this(propagators, codec, limits, Map.of());
+    }
+
+    private CallerContexts(
+            List<ContextPropagator> propagators, MessageCodec codec, SizeLimits limits, Map<String, Object> derived) {
+        this.derived = derived;
         this.propagators = List.copyOf(propagators);
         this.codec = codec;
         this.limits = limits;
+    }
+
+    /** The contexts of one child. Runs user code. */
+    public CallerContexts forChild(String type, String name) {
+        Map<String, Object> values = new HashMap<>();
+        for (ContextPropagator propagator : propagators) {
+            Object value = propagator instanceof DerivedContext context ? context.valueOf(type, name) : null;
+            if (value != null) {
+                values.put(propagator.name(), value);
+            }
+        }
+        return values.isEmpty() ? this : new CallerContexts(propagators, codec, limits, Map.copyOf(values));
+    }
+
+    /** Like {@link #restore}, for the values that are derived from the name of the child. */
+    public Runnable enterDerived() {
+        return derived.isEmpty() ? () -> {} : set(true, propagator -> derived.get(propagator.name()));
     }
 
     /** The headers for the context of the current thread. */
@@ -71,23 +98,28 @@ public final class CallerContexts {
     }
 
     /**
-     * Gives the current thread the context of a sender.
+     * Gives the current thread the context of a sender. The derived values stay.
      *
      * @return takes it away again
      * @throws InvalidMessageException when a value cannot be restored; the thread then has none of them
      */
     public Runnable restore(Map<String, String> headers) {
-        if (propagators.isEmpty()) {
-            return () -> {};
-        }
+        return propagators.isEmpty() ? () -> {} : set(false, propagator -> valueIn(headers, propagator));
+    }
+
+    private Runnable set(boolean ofChild, Function<ContextPropagator, @Nullable Object> values) {
         List<Runnable> resets = new ArrayList<>();
         for (ContextPropagator propagator : propagators) {
             try {
-                resets.add(propagator.restore(valueIn(headers, propagator)));
+                if (derived.containsKey(propagator.name()) == ofChild) {
+                    resets.add(propagator.restore(values.apply(propagator)));
+                }
             } catch (Throwable e) {
                 reset(resets);
                 throw new InvalidMessageException(
-                        "the context '" + propagator.name() + "' of the sender cannot be restored: " + e, e);
+                        "the context '" + propagator.name() + "' of the " + (ofChild ? "child" : "sender")
+                                + " cannot be restored: " + e,
+                        e);
             }
         }
         return () -> reset(resets);

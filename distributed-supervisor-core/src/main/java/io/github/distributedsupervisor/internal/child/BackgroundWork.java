@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayDeque;
@@ -336,6 +337,10 @@ public final class BackgroundWork {
 
     public boolean isDurable() {
         return child.isDurable();
+    }
+
+    public CallerContexts contexts() {
+        return child.contexts();
     }
 
     public ProcessServices services() {

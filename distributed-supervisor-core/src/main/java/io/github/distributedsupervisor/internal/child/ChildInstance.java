@@ -77,7 +77,10 @@ final class ChildInstance {
     @Nullable
     Throwable start(byte @Nullable [] saved) {
         CurrentChild current = CurrentChild.enter(child.name, List.of());
+        Runnable leaveContext = () -> {};
+        Runnable endOfReads = () -> {};
         try {
+            leaveContext = child.deriveContexts(parts.services().calls().contexts());
             child.make();
             TransactionalCommits transactional =
                     child.isTransactional() ? new TransactionalCommits(parts, state) : null;
@@ -85,6 +88,7 @@ final class ChildInstance {
             if (child.isDurable()) {
                 turns.commitBy(durable);
             }
+            endOfReads = transactional == null ? endOfReads : transactional.readLatest();
             state.continueFrom(saved);
             if (child.isDurable() && saved != null && parts.owner().startsFromStore()) {
                 durable.beginsWith(state.asRestored(saved));
@@ -114,6 +118,8 @@ final class ChildInstance {
             child.dispose();
             return e;
         } finally {
+            endOfReads.run();
+            leaveContext.run();
             current.leave();
         }
     }
@@ -125,7 +131,11 @@ final class ChildInstance {
             child.get().onStart(context);
         } catch (Exception e) {
             boolean listed = crashes.isListed(e);
-            if (e instanceof RetryLaterException || commits.setbackOf(e, !listed) != null) {
+            boolean setBack = commits.isSetback(e, !listed, false);
+            if (setBack) {
+                commits.setbackOf(e);
+            }
+            if (e instanceof RetryLaterException || setBack) {
                 throw new NotCommittedException("it cannot start now: " + LogText.explain(e), e);
             }
             if (listed) {

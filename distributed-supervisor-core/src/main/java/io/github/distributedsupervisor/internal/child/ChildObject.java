@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
@@ -23,6 +24,9 @@ final class ChildObject {
     private final Ending ending;
     private @Nullable Child child;
 
+    /** Null until the start. */
+    private @Nullable CallerContexts contexts;
+
     /** The child, from its start until its factory is told that it stops. Guarded by this object. */
     private @Nullable Child active;
 
@@ -35,6 +39,28 @@ final class ChildObject {
         this.name = name;
         this.maker = maker;
         this.ending = ending;
+    }
+
+    /** Derives the contexts that follow from the name, and gives them to this thread until the result is run. */
+    Runnable deriveContexts(CallerContexts ofNode) {
+        CallerContexts derived = ofNode.forChild(maker.type(), name);
+        Runnable leave = derived.enterDerived();
+        contexts = derived;
+        return leave;
+    }
+
+    /** Gives this thread the derived contexts until the result is run. A failure is a crash, so no turn runs without them. */
+    Runnable enterContexts() {
+        try {
+            return contexts == null ? () -> {} : contexts.enterDerived();
+        } catch (RuntimeException e) {
+            ending.crash(e);
+            return () -> {};
+        }
+    }
+
+    CallerContexts contexts() {
+        return Objects.requireNonNull(contexts);
     }
 
     /** Creates the object, in the place of an earlier one. */
@@ -87,12 +113,15 @@ final class ChildObject {
             return;
         }
         CurrentChild current = CurrentChild.enter(name, List.of());
+        Runnable leaveContext = () -> {};
         try {
+            leaveContext = contexts().enterDerived(); // the turn before may have cleared them
             child.onStop(reason);
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             LOG.warn("onStop of child '{}' failed", name, LogText.of(e));
         } finally {
+            leaveContext.run();
             current.leave();
         }
     }

@@ -171,6 +171,15 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     /** Runs one order or turn. Returns false when there is nothing to do. */
     private boolean step(LogContext log) {
         log.enter(); // each time, because the child's code may have cleared the MDC
+        Runnable leaveContext = child.enterContexts();
+        try {
+            return step();
+        } finally {
+            leaveContext.run();
+        }
+    }
+
+    private boolean step() {
         boolean permitted = services.permit().getAsBoolean(); // read only once, because it can change during this step
         if (startMustWait(permitted)) {
             return false;

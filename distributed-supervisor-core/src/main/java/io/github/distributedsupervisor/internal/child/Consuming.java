@@ -43,7 +43,7 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
         this.work = work;
         this.handlers = handlers;
         this.origin = work.step();
-        this.context = work.services().calls().contexts().capture(work.name());
+        this.context = work.contexts().capture(work.name());
     }
 
     /** On the child's thread. */
@@ -152,7 +152,7 @@ final class Consuming<T> implements Flow.Subscriber<T>, Consumption, BackgroundW
     private void handleNext() {
         Runnable signal = signals.poll();
         if (signal != null && !ended) {
-            Runnable leaveContext = work.services().calls().contexts().restore(context);
+            Runnable leaveContext = work.contexts().restore(context);
             try {
                 signal.run();
             } finally {

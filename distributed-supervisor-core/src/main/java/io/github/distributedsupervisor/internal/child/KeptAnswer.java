@@ -70,7 +70,7 @@ final class KeptAnswer {
                     Reply.Failed.of(
                             Rejection.NOT_KEPT,
                             "has executed this call before, but has not kept the answer, which had more than " + LARGEST
-                                    + " bytes or could not be sent. Read the result with another method");
+                                    + " bytes, could not be sent, or had not yet passed the advice of its method. Read the result with another method");
             };
         } catch (IOException e) {
             throw new UncheckedIOException("a receipt is damaged", e);

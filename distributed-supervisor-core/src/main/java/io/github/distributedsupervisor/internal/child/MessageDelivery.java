@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -47,6 +48,7 @@ final class MessageDelivery implements Work {
     private final StoredMessage message;
     private Outcome outcome = Outcome.DELIVERED;
     private @Nullable Throwable failure;
+    private boolean leftNothing;
 
     // null if it cannot be handled here
     private @Nullable MessageContent content;
@@ -117,7 +119,7 @@ final class MessageDelivery implements Work {
     public Admission admit() {
         try {
             if (content != null) {
-                leaveContext = services.calls().contexts().restore(content.headers());
+                leaveContext = parts.child().contexts().restore(content.headers());
                 observe(content);
                 return Admission.RUN;
             }
@@ -150,6 +152,11 @@ final class MessageDelivery implements Work {
     }
 
     @Override
+    public boolean isChosen(Throwable thrown) {
+        return crashes.isListed(thrown);
+    }
+
+    @Override
     public void threw(Throwable thrown, boolean isCrash) {
         failure = thrown;
         if (thrown instanceof UncallableException) {
@@ -168,6 +175,7 @@ final class MessageDelivery implements Work {
     @Override
     public void setBack(Setback setback) {
         outcome = Outcome.SET_BACK;
+        leftNothing = setback.effect() == Setback.Effect.NONE;
         failure = new RetryLaterException(setback.why());
     }
 
@@ -199,18 +207,22 @@ final class MessageDelivery implements Work {
         switch (outcome) {
             case DELIVERED -> inbox.handled();
             case REFUSED -> note(MessageFailure.refusal(message, cause));
-            case FAILED -> note(MessageFailure.ofAttempt(message, cause, inbox.table.retries(), now));
+            case FAILED ->
+                note(
+                        failure instanceof BrokenTransactionException
+                                ? new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause)
+                                : MessageFailure.ofAttempt(message, cause, inbox.table.retries(), now));
             case UNTRIED -> note(MessageFailure.untried(message, cause, now));
             case SET_BACK -> noteSetback(cause, now);
         }
     }
 
-    /** It is tried again at once. The note shows operators a message that never gets through, and lets them discard it. */
+    /** The note delays the next attempt. It also shows operators a message that never gets through, and lets them discard it. */
     private void noteSetback(String cause, long now) {
         if (parts.ending().crashed()
                 && !parts.ending().wasInterrupted()
                 && parts.owner().owner().outage() == null) {
-            save(new MessageFailure(message.attempts(), now, cause));
+            save(MessageFailure.ofSetback(message, cause, leftNothing, inbox.table.retries(), now));
         }
     }
 

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -151,7 +152,7 @@ final class MessageHandling {
         private @Nullable Object read() {
             try {
                 Object read = decoded();
-                leaveContext = services.calls().contexts().restore(envelope.headers());
+                leaveContext = child.contexts().restore(envelope.headers());
                 return read;
             } catch (Throwable e) {
                 parts.ending().reportIfFatal(e);
@@ -159,6 +160,18 @@ final class MessageHandling {
                 delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
                 return null;
             }
+        }
+
+        @Override
+        public void begins() {
+            if (!envelope.kind().isAnswered() && envelope.kind() != Envelope.Kind.STREAM_SIGNAL) {
+                delivery.reply(Reply.Accepted.INSTANCE);
+            }
+        }
+
+        @Override
+        public boolean hasCaller() {
+            return delivery.hasCaller();
         }
 
         @Override
@@ -173,25 +186,16 @@ final class MessageHandling {
                     return invoker.invoke(envelope, read, receiver, background);
                 }
                 case STREAM_SIGNAL -> reply = Reply.Refused.NOT_HERE;
-                case INVOKE_CAST -> {
-                    delivery.reply(Reply.Accepted.INSTANCE);
-                    ChildMethods.of(receiver.getClass()).invoke(receiver, read);
-                }
-                case CAST -> {
-                    delivery.reply(Reply.Accepted.INSTANCE);
-                    receiver.onCast(read);
-                }
-                case SEND -> {
-                    delivery.reply(Reply.Accepted.INSTANCE);
-                    receiver.onMessage(read);
-                }
+                case INVOKE_CAST -> ChildMethods.of(receiver.getClass()).invoke(receiver, read);
+                case CAST -> receiver.onCast(read);
+                case SEND -> receiver.onMessage(read);
             }
             return null;
         }
 
         @Override
         public void returned(@Nullable Object result) {
-            if (reply == null && envelope.kind().isAnswered()) {
+            if (envelope.kind().isAnswered()) {
                 conclude(answerOf(task != null ? null : result));
             }
         }
@@ -216,6 +220,31 @@ final class MessageHandling {
         }
 
         @Override
+        public boolean isChosen(Throwable thrown) {
+            return crashes.isListed(thrown)
+                    || (hasCaller() && !(thrown instanceof RuntimeException || DatabaseExceptions.isOne(thrown)));
+        }
+
+        @Override
+        public void withholdResult() {
+            if (receipt != null) {
+                once.replaceAnswer(receipt, Reply.Accepted.INSTANCE);
+            }
+        }
+
+        /** Advice may also have changed the returned object itself, so it is encoded again. */
+        @Override
+        public boolean afterCommit(@Nullable Object result, @Nullable Throwable thrown) {
+            failure = thrown;
+            if (!hasCaller()) {
+                return false;
+            }
+            refused = thrown != null && child.isRefusal(child.get(), thrown);
+            reply = thrown == null ? answerOf(result) : failureOf(thrown, false);
+            return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
+        }
+
+        @Override
         public void threw(Throwable thrown, boolean isCrash) {
             failure = thrown;
             commits.ended(thrown, task == null);
@@ -231,9 +260,13 @@ final class MessageHandling {
             if (thrown instanceof UncallableException) {
                 conclude(new Reply.Invalid(FailureText.messageOf(thrown)));
             } else {
-                Thrown copy = task != null ? null : services.calls().writer().write(thrown);
-                conclude(Reply.Failed.of(thrown, isCrash, refused, copy));
+                conclude(failureOf(thrown, isCrash));
             }
+        }
+
+        private Reply failureOf(Throwable thrown, boolean isCrash) {
+            Thrown copy = task != null ? null : services.calls().writer().write(thrown);
+            return Reply.Failed.of(thrown, isCrash, refused, copy);
         }
 
         /** The sender repeats a call that has a receipt. Another call runs at most once, so its caller decides. */
@@ -246,7 +279,7 @@ final class MessageHandling {
                 once.cancel(receipt);
             }
             if (envelope.kind().isAnswered()) {
-                reply = receipt != null || setback.mayHaveCommitted()
+                reply = receipt != null || setback.effect() == Setback.Effect.UNKNOWN
                         ? new Reply.Lost(why)
                         : Reply.Failed.of(failure, false);
             }

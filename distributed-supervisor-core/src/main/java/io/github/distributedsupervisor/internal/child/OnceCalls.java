@@ -237,6 +237,17 @@ final class OnceCalls {
         return reply;
     }
 
+    /** Changes the receipt of a call that has ended. Returns whether it had another answer. */
+    boolean replaceAnswer(Begun call, Reply reply) {
+        Receipts.Receipt kept = state.receipts().find(call.id);
+        byte[] answer = KeptAnswer.of(reply, services.codec());
+        if (kept == null || Arrays.equals(kept.answer(), answer)) {
+            return false;
+        }
+        state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
+        return true;
+    }
+
     /** Forgets a call that has had no effect. */
     void cancel(Begun call) {
         running.remove(call.id);

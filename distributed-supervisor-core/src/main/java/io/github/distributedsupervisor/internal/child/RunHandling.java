@@ -90,6 +90,11 @@ final class RunHandling {
         }
 
         @Override
+        public boolean isChosen(Throwable thrown) {
+            return crashes.isListed(thrown);
+        }
+
+        @Override
         public void threw(Throwable failure, boolean isCrash) {
             commits.ended(failure, false);
             if (parts.ending().crashed()) {

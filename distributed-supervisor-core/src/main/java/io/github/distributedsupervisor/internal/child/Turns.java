@@ -4,6 +4,8 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -97,8 +99,10 @@ final class Turns {
         try {
             switch (work.admit()) {
                 case RUN -> {
-                    if (commits == null || begin(work, commits)) {
+                    if (commits == null) {
                         run(work);
+                    } else {
+                        runTransactional(work, commits);
                     }
                 }
                 case ANSWERED -> finish(work);
@@ -123,16 +127,10 @@ final class Turns {
         Object result = null;
         Throwable failure = null;
         try {
+            work.begins();
             result = work.run();
             if (result instanceof CompletionStage<?> stage) {
-                CompletableFuture<?> future = stage.toCompletableFuture();
-                TransactionalCommits commits = transactional;
-                if (!future.isDone() && commits != null && commits.hasTransaction()) {
-                    throw new IllegalStateException(
-                            "child '" + child.name + "' has returned an answer that is completed later,"
-                                    + " but the transaction of its method ends now");
-                }
-                keepOpen(work, future);
+                keepOpen(work, stage.toCompletableFuture());
                 return;
             }
         } catch (Throwable e) {
@@ -141,30 +139,35 @@ final class Turns {
         conclude(work, result, failure);
     }
 
-    private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure) {
-        if (failure == null) {
-            try {
-                work.returned(result);
-            } catch (Throwable e) { // a codec of the application can throw anything
-                conclude(work, null, e);
-                return;
-            }
-        } else {
-            failed(work, failure);
-        }
+    private void conclude(Work work, @Nullable Object result, @Nullable Throwable thrown) {
+        Throwable failure = ended(work, result, thrown);
         TransactionalCommits commits = transactional;
         if (commits != null && !anyOpen && commits.endsInTransaction()) {
-            finishTransaction(work, failure, commits);
+            commitAfterMethod(work, failure, commits);
         } else {
             finish(work);
+        }
+    }
+
+    /** Tells the work how it has ended, and returns its failure. */
+    private @Nullable Throwable ended(Work work, @Nullable Object result, @Nullable Throwable failure) {
+        if (failure != null) {
+            failed(work, failure);
+            return failure;
+        }
+        try {
+            work.returned(result);
+            return null;
+        } catch (Throwable e) { // a codec of the application can throw anything
+            return ended(work, null, e);
         }
     }
 
     private void failed(Work work, Throwable failure) {
         boolean isCrash = work.isCrash(failure);
         TransactionalCommits commits = transactional;
-        Setback setback = commits == null ? null : commits.setbackOf(failure, isCrash);
-        if (setback != null) {
+        if (commits != null && commits.isSetback(failure, isCrash, work.isChosen(failure))) {
+            Setback setback = commits.setbackOf(failure);
             ending.crash(failure, Crash.SETBACK);
             work.setBack(setback);
             return;
@@ -235,47 +238,159 @@ final class Turns {
 
     // ---- a turn in a transaction
 
-    /** Returns whether the work may run. */
-    private boolean begin(Work work, TransactionalCommits commits) {
+    private void runTransactional(Work work, TransactionalCommits commits) {
         Setback setback = commits.begin(work);
+        TransactionOfTurn transaction = commits.transaction();
         if (setback != null) {
-            if (work.notBegun(setback)) {
-                commits.queue.pause();
-            }
-            work.finished();
+            notBegun(work, setback, commits);
+        } else if (transaction == null) {
+            run(work);
+        } else {
+            runIn(transaction, work, commits);
         }
-        return setback == null;
     }
 
-    /** @param failure what the method has thrown */
-    private void finishTransaction(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
-        if (commits.mayCommit(failure)) {
-            commitTransaction(work, commits);
-        } else {
-            commits.rollBack();
-            boolean unchanged = !ending.isRequested() && !reminders.anyPlanned() && commits.hasStateOfBefore();
-            Throwable cause = failure != null ? failure : new SupervisorException("its transaction was rolled back");
-            afterRollback(work, unchanged ? null : cause, commits);
+    private void runIn(TransactionOfTurn transaction, Work work, TransactionalCommits commits) {
+        Object result = null;
+        Throwable thrown = null;
+        try {
+            result = transaction.call(work::run, new OfMethod(work, transaction, commits));
+        } catch (Throwable e) {
+            thrown = e;
+        }
+        Throwable failure = transaction.failure(thrown, work.hasCaller());
+        switch (transaction.result()) {
+            case NOT_REACHED -> {
+                commits.forgetTransaction();
+                work.begins();
+                conclude(work, result, thrown);
+            }
+            case NOT_BEGUN -> notBegun(work, commits.notBegun(Objects.requireNonNull(failure)), commits);
+            case ROLLED_BACK -> rolledBack(work, ended(work, result, failure), commits);
+            case COMMIT_FAILED -> commitFailed(work, result, failure, commits);
+            case COMMITTED -> {
+                boolean otherReceipt = afterAdvice(work, result, thrown);
+                transaction.changesResultLater().compareAndSet(false, otherReceipt);
+                committed(work, otherReceipt);
+            }
+        }
+    }
+
+    private final class OfMethod implements TransactionOfTurn.Turn {
+        private final Work work;
+        private final TransactionOfTurn transaction;
+        private final TransactionalCommits commits;
+
+        OfMethod(Work work, TransactionOfTurn transaction, TransactionalCommits commits) {
+            this.work = work;
+            this.transaction = transaction;
+            this.commits = commits;
+        }
+
+        @Override
+        public void begins() {
+            work.begins();
+        }
+
+        @Override
+        public boolean hasCaller() {
+            return work.hasCaller();
+        }
+
+        @Override
+        public boolean mayCommit(@Nullable Throwable failure) {
+            return commits.mayCommit(failure)
+                    && (failure == null || !(work.isCrash(failure) || commits.isSetback(failure, false, false)));
+        }
+
+        @Override
+        public ChildChange collect(@Nullable Object value, @Nullable Throwable failure) {
+            if (failure == null) {
+                work.returned(value);
+            } else {
+                work.threw(failure, false);
+            }
+            if (transaction.changesResultLater().get()) {
+                work.withholdResult();
+            }
+            return collectAll();
+        }
+    }
+
+    private void notBegun(Work work, Setback setback, TransactionalCommits commits) {
+        if (work.notBegun(setback)) {
+            commits.queue.pause();
         }
         work.finished();
     }
 
-    private void commitTransaction(Work work, TransactionalCommits commits) {
-        CompletableFuture<Checkpoint> commit;
-        try {
-            commit = commits.commitTransaction(this::collectAll);
-        } catch (Throwable e) {
-            boolean notCaptured = ending.crashed();
-            failed(work, e);
-            if (!notCaptured && ending.crashed() && ending.kind() == Crash.PLAIN && e instanceof Exception) {
-                Delivery delivery = work.delivery();
-                ending.regardAs(delivery != null && delivery.task() == null ? Crash.TAKEN_BACK : Crash.FAILED_COMMIT);
-            }
-            afterRollback(work, e, commits);
+    /** @param failure what the method has thrown */
+    private void commitAfterMethod(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
+        if (!commits.mayCommit(failure)) {
+            commits.dropOutgoing();
+            rolledBack(work, failure, commits);
             return;
         }
-        termination = ending.isTerminationDecided() ? commit : termination;
+        TransactionOfTurn transaction = commits.afterMethod();
+        try {
+            transaction.call(Work.of(commits::insertOutgoing)::run, (value, none) -> collectAll());
+        } catch (Throwable e) {
+            boolean begun = transaction.result() != TransactionOfTurn.Result.NOT_BEGUN;
+            commitFailed(
+                    work,
+                    null,
+                    begun ? e : new NotCommittedException("it cannot begin a transaction: " + LogText.explain(e), e),
+                    commits);
+            return;
+        } finally {
+            commits.dropOutgoing();
+        }
+        committed(work, false);
+    }
+
+    private void rolledBack(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
+        boolean unchanged = !ending.isRequested() && !reminders.anyPlanned() && commits.hasStateOfBefore();
+        Throwable cause = failure != null ? failure : new SupervisorException("its transaction was rolled back");
+        afterRollback(work, unchanged ? null : cause, commits);
+        work.finished();
+    }
+
+    private void commitFailed(
+            Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionalCommits commits) {
+        boolean notCaptured = ending.crashed();
+        Throwable failure = ended(work, result, thrown);
+        if (!notCaptured && ending.crashed() && ending.kind() == Crash.PLAIN && failure instanceof Exception) {
+            Delivery delivery = work.delivery();
+            ending.regardAs(delivery != null && delivery.task() == null ? Crash.TAKEN_BACK : Crash.FAILED_COMMIT);
+        }
+        afterRollback(work, failure != null ? failure : new SupervisorException("its commit has failed"), commits);
+        work.finished();
+    }
+
+    private boolean afterAdvice(Work work, @Nullable Object result, @Nullable Throwable thrown) {
+        ending.reportIfFatal(thrown);
+        try {
+            return work.afterCommit(result, thrown);
+        } catch (Throwable e) { // a codec of the application can throw anything
+            return work.afterCommit(null, e);
+        }
+    }
+
+    /** Saves what callbacks and advice have changed after the commit, which is usually nothing. */
+    private void committed(Work work, boolean otherReceipt) {
+        CompletableFuture<Checkpoint> commit = policy.last();
+        if (ending.isTerminationDecided()) {
+            commit = otherReceipt ? commit(ChildChange.ofTermination(state.onlyReceipts()), false) : commit;
+            termination = commit;
+        } else if (!ending.crashed()) {
+            try {
+                commit = ending.terminates() ? termination() : commit(collect(true), false);
+            } catch (Throwable e) {
+                ending.crash(e);
+            }
+        }
         release(work, commit);
+        work.finished();
     }
 
     private ChildChange collectAll() {

@@ -41,6 +41,9 @@ interface Work {
         return Admission.RUN;
     }
 
+    /** Called when it is certain that the work is not put back. */
+    default void begins() {}
+
     /** Runs the code of the child. If the result is a stage, the turn stays open until that is complete. */
     @Nullable
     Object run() throws Throwable;
@@ -50,6 +53,23 @@ interface Work {
     /** Returns whether the exception is a crash. */
     default boolean isCrash(Throwable failure) {
         return true;
+    }
+
+    /** Whether an exception that is no crash is the result of the work, even if a conflict has caused it. */
+    default boolean isChosen(Throwable failure) {
+        return false;
+    }
+
+    /** Keeps its result out of its receipt until {@link #afterCommit}. */
+    default void withholdResult() {}
+
+    /** Takes what advice has made of the outcome of a committed method. Returns whether that has changed its receipt. */
+    default boolean afterCommit(@Nullable Object result, @Nullable Throwable failure) {
+        return false;
+    }
+
+    default boolean hasCaller() {
+        return false;
     }
 
     default void threw(Throwable failure, boolean isCrash) {}

@@ -115,7 +115,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     private void readMore() {
         submitted.set(false);
         read(() -> {
-            Runnable leaveContext = work().services().calls().contexts().restore(context);
+            Runnable leaveContext = work().contexts().restore(context);
             try {
                 fill(1, work()::messageWaits);
             } finally {

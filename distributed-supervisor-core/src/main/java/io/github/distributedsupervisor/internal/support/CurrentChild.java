@@ -22,6 +22,8 @@ public final class CurrentChild {
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
         NO,
+        /** The advice outside the transaction runs. */
+        AROUND,
         OPEN,
         /** The listeners of the transaction run. */
         ENDED

@@ -155,7 +155,7 @@ public final class ThreadPools implements Threads {
     public ThreadFactory named(String role) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
-            Thread thread = new Thread(task, prefix + role + "-" + count.incrementAndGet());
+            Thread thread = new Thread(null, task, prefix + role + "-" + count.incrementAndGet(), 0, false);
             thread.setDaemon(true);
             return thread;
         };

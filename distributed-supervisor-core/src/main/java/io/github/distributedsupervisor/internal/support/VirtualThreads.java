@@ -21,6 +21,8 @@ final class VirtualThreads {
             Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
             Class<?> type = Class.forName("java.lang.Thread$Builder");
             builder = type.getMethod("name", String.class, long.class).invoke(builder, namePrefix, 1L);
+            builder = type.getMethod("inheritInheritableThreadLocals", boolean.class)
+                    .invoke(builder, false);
             ThreadFactory made = (ThreadFactory) type.getMethod("factory").invoke(builder);
             ThreadFactory factory = task -> {
                 Thread thread = made.newThread(task);

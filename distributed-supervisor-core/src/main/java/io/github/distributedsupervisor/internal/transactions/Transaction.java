@@ -9,7 +9,7 @@ public interface Transaction {
     /** What the turn does during the commit. */
     interface Steps {
 
-        /** Called when the application has sent all its SQL. An exception rolls back. */
+        /** Called when the application has sent all its SQL, right before the commit is sent. An exception rolls back. */
         void writeRow();
 
         /** Called as soon as the commit is certain, before the listeners of the application run. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import java.lang.reflect.Method;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Gives transactional children the transactions of the database that has their rows. Called on the thread of a child. */
@@ -17,6 +18,18 @@ public interface Transactions {
         DATABASE
     }
 
+    /** Code of the application. */
+    interface Code {
+        @Nullable
+        Object run() throws Throwable;
+    }
+
+    /** Runs a method between the beginning and the end of the turn's transaction. */
+    interface Scope {
+        @Nullable
+        Object around(Code method) throws Throwable;
+    }
+
     /** A method that runs in a transaction. */
     interface Boundary {
 
@@ -25,6 +38,20 @@ public interface Transactions {
 
         /** Begins a transaction on this thread. */
         Transaction begin(String child);
+
+        /**
+         * Calls the method with all its advice, and enters the scope where the transaction begins. Advice may never get there.
+         *
+         * @param child the object that the turn calls, which may be a proxy
+         */
+        default @Nullable Object call(Child child, Code withAdvice, Scope scope) throws Throwable {
+            return scope.around(withAdvice);
+        }
+
+        /** Whether advice is known to change or check the result after the commit. Set when that is seen. */
+        default AtomicBoolean changesResultLater() {
+            return new AtomicBoolean();
+        }
     }
 
     /**
@@ -46,6 +73,11 @@ public interface Transactions {
      * @param method null for code without one, such as a timer
      */
     default Runnable watch(String child, Class<?> type, @Nullable Method method) {
+        return () -> {};
+    }
+
+    /** Lets this thread read the last commits, and no replica or cache, until the result is run. */
+    default Runnable readLatest(String child) {
         return () -> {};
     }
 

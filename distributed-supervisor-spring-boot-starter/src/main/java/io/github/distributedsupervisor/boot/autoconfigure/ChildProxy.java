@@ -3,8 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
-import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
-import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
+import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Method;
@@ -49,7 +48,6 @@ final class ChildProxy implements MethodInterceptor {
                     Stream.of(Stateful.class.getMethods()).map(Method::getName))
             .collect(Collectors.toUnmodifiableSet());
 
-    private final boolean transactional;
     private final Set<Throwable> refusals =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>(2)));
 
@@ -65,30 +63,29 @@ final class ChildProxy implements MethodInterceptor {
         volatile @Nullable MethodTransaction transaction;
     }
 
-    private ChildProxy(boolean transactional) {
-        this.transactional = transactional;
-    }
+    private ChildProxy() {}
 
     /** Changes the interceptors of a child. Does nothing if it is no proxy, or one that cannot be changed. */
     static void fit(Child child) {
-        boolean transactional =
-                child instanceof Advised && DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child));
+        if (child instanceof Advised && DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
+            TurnInterceptor.addTo(child);
+        }
         Advised innermost = null;
         for (Object each = child; each instanceof Advised proxy; each = AopProxyUtils.getSingletonTarget(proxy)) {
             if (proxy.isFrozen()) {
                 return;
             }
-            Stream.of(proxy.getAdvisors()).forEach(advisor -> fit(proxy, advisor, transactional));
+            Stream.of(proxy.getAdvisors()).forEach(advisor -> fit(proxy, advisor));
             innermost = proxy;
         }
         if (innermost != null) {
-            ChildProxy outermost = new ChildProxy(transactional);
+            ChildProxy outermost = new ChildProxy();
             ((Advised) child).addAdvice(0, outermost);
             innermost.addAdvice((MethodInterceptor) outermost::enter);
         }
     }
 
-    private static void fit(Advised proxy, Advisor advisor, boolean transactional) {
+    private static void fit(Advised proxy, Advisor advisor) {
         if (advisor.getAdvice() instanceof AsyncExecutionInterceptor) {
             proxy.removeAdvisor(advisor); // another thread would run the method beside the next message
         } else if (advisor instanceof PointcutAdvisor matching
@@ -96,20 +93,7 @@ final class ChildProxy implements MethodInterceptor {
                 && security.getClass().getName().startsWith("org.springframework.security.")) {
             MethodInterceptor ofCallers = call -> hasNoCaller(call) ? call.proceed() : security.invoke(call);
             proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(matching.getPointcut(), ofCallers));
-        } else if (transactional
-                && advisor instanceof PointcutAdvisor matching
-                && advisor.getAdvice() instanceof MethodInterceptor transaction
-                && transaction.getClass().getName().startsWith("org.springframework.transaction.")) {
-            // with @Transactional on the class, each capture of the state would need a connection
-            MethodInterceptor ofTurns = call -> isOfState(call) ? call.proceed() : transaction.invoke(call);
-            proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(matching.getPointcut(), ofTurns));
         }
-    }
-
-    private static boolean isOfState(MethodInvocation call) {
-        return OF_SUPERVISOR.contains(call.getMethod().getName())
-                && TransactionalMethods.isOfState(
-                        Objects.requireNonNull(call.getThis()).getClass(), call.getMethod());
     }
 
     /** Whether only the supervisor calls a method, so that there is no user whose rights could be checked. */
@@ -209,9 +193,6 @@ final class ChildProxy implements MethodInterceptor {
         call.returned = false; // a retry enters again
         Object result = invocation.proceed();
         call.returned = true;
-        if (transactional && call.transaction != null) {
-            TurnTransaction.methodReturned();
-        }
         return result != null && ReactorFailures.canWatch(invocation.getMethod())
                 ? ReactorFailures.watched(result, failure -> call.returned = false)
                 : result;

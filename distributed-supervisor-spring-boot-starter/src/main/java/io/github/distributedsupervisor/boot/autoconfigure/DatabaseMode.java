@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
 import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
+import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
@@ -132,6 +133,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     ChildStores stores(TransactionalMethods methods) {
         RecordPlace place = records();
         Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
+        TablePlace ofTables = new TablePlace(database.statements(), tables);
         return (hazelcastName, supervisor) -> {
             Owner owner = new Owner(clusterName(), supervisor);
             ModeSwitch modeSwitch = new ModeSwitch(dataSource, database.statements(), tables, owner);
@@ -146,12 +148,13 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     : properties;
             MessageTable messages = place == RecordPlace.DATABASE && JdbcMessageTable.isSupported(database.statements())
                     ? new JdbcMessageTable(
-                            database.statements(), tables, owner, retriesOf(own.messages()), methods.sender())
+                            database.statements(), tables, ofTables, owner, retriesOf(own.messages()), methods.sender())
                     : null;
             return new JdbcClusterDatabase(
                     database.childrenOf(owner),
                     database.statements(),
                     tables,
+                    ofTables,
                     owner,
                     own.lease(),
                     OutageTolerance.millis(properties.cluster().outageTolerance()),

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
 
 /** Keeps the scripts of the store, and the settings that it reads from a data source, in a native image. */
 final class StoreRuntimeHints implements RuntimeHintsRegistrar {
@@ -15,6 +17,8 @@ final class StoreRuntimeHints implements RuntimeHintsRegistrar {
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
         hints.proxies().registerJdkProxy(Connection.class).registerJdkProxy(Statement.class);
+        hints.proxies().registerJdkProxy(ConnectionProxy.class);
+        hints.reflection().registerType(ConnectionHolder.class, MemberCategory.INVOKE_DECLARED_METHODS);
         hints.resources().registerPattern(Dialect.SCRIPTS + "*.sql");
         for (String type : List.of(
                 "com.zaxxer.hikari.HikariDataSource",

@@ -83,7 +83,7 @@ class SupervisorStoreAutoConfiguration {
         return new TransactionalMethods(
                 beanFactory,
                 new TransactionManagers(
-                        beanFactory, dataSource, properties.store().table(), /* tableExists= */ true));
+                        beanFactory, dataSource, properties.store().table()));
     }
 
     @Bean

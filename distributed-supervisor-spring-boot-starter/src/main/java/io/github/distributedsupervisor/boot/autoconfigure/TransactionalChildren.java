@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
-import io.github.distributedsupervisor.boot.internal.transactions.SendingTransaction;
+import io.github.distributedsupervisor.boot.internal.transactions.ManagerListener;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
@@ -32,7 +32,7 @@ final class TransactionalChildren {
                 && beanFactory.getBeanNamesForType(DataSource.class).length > 0
                 && ClassUtils.isPresent(
                         "org.springframework.jdbc.datasource.ConnectionHolder", beanFactory.getBeanClassLoader())) {
-            SendingTransaction.watchCommits(beanFactory);
+            ManagerListener.addToAll(beanFactory);
         }
         if (ofTest == null || !ofTest.ownChildren()) {
             for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
@@ -72,7 +72,7 @@ final class TransactionalChildren {
                 : beanFactory.getBean(DataSource.class);
         return new TransactionalMethods(
                 beanFactory,
-                new TransactionManagers(beanFactory, ofStore, properties.store().table(), /* tableExists= */ false));
+                new TransactionManagers(beanFactory, ofStore, properties.store().table()));
     }
 
     private static void requireRows(

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,13 +52,19 @@ final class JobRun {
             method.run();
         } catch (RuntimeException | Error e) {
             failure = e;
-            boolean repeated = interrupted
-                    || e instanceof RunPutOffException
-                    || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException;
-            if (!reported && !repeated) {
+            if (!reported && !isRepeatedAfter(e)) {
                 throw e;
             }
         }
+    }
+
+    /** Whether the supervisor has caused this exception, and repeats the run. */
+    boolean isRepeatedAfter(Throwable thrown) {
+        return interrupted
+                || thrown instanceof RunPutOffException
+                || thrown instanceof NotCommittedException
+                || thrown instanceof UnknownCommitException
+                || NestedExceptionUtils.getMostSpecificCause(thrown) instanceof InterruptedException;
     }
 
     /** Keeps the exception of the method from the scheduler's handler, because another handler has got it. */

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.transactions.AfterTransaction;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.ConfigurablePropertyAccessor;
@@ -31,7 +30,7 @@ interface JobScheduler {
 
     /** The same for a method that must run on this thread, in its transaction. An unknown scheduler is left out. */
     default JobScheduler inTransaction() {
-        return new Known(null, null).inTransaction();
+        return new Known(null, null);
     }
 
     /** One of Spring's own schedulers. */
@@ -43,15 +42,9 @@ interface JobScheduler {
             (decorator == null ? handled : decorator.decorate(handled)).run();
         }
 
-        /** The handler comes after the rollback, which would otherwise take back what it writes. */
         @Override
         public JobScheduler inTransaction() {
-            ErrorHandler given = handler != null ? handler : TaskUtils.getDefaultErrorHandler(true);
-            Known later = new Known(failure -> AfterTransaction.always(() -> given.handleError(failure)), decorator);
-            return (run, method) -> {
-                AfterTransaction.ifCommitFails(given::handleError);
-                later.execute(run, method);
-            };
+            return this;
         }
     }
 

@@ -36,6 +36,11 @@ class ScheduledJob implements Child, Stateful<String> {
     private final FirstRuns firstRuns = new FirstRuns();
     private @Nullable ChildContext context;
 
+    /** The run whose successor is not planned yet. */
+    private @Nullable Running running;
+
+    private record Running(Due due, Schedule schedule, long begunNanos) {}
+
     /** Calls the method for a run. */
     interface Runner {
 
@@ -105,7 +110,7 @@ class ScheduledJob implements Child, Stateful<String> {
         if (schedule == null) {
             return; // the schedule was changed or removed
         }
-        long begun = System.nanoTime();
+        running = new Running(due, schedule, System.nanoTime());
         boolean putOff = false;
         try {
             runner.run(
@@ -126,9 +131,19 @@ class ScheduledJob implements Child, Stateful<String> {
             }
             throw new IllegalStateException(e); // as an answer, which does not crash the child
         } finally {
-            Instant ended = due.firedAt().plusNanos(System.nanoTime() - begun);
+            planOnce(putOff);
+        }
+    }
+
+    /** Sets the reminder of the current run again, unless that is done. */
+    final void planOnce(boolean putOff) {
+        Running run = running;
+        running = null;
+        if (run != null) {
+            Due due = run.due();
+            Instant ended = due.firedAt().plusNanos(System.nanoTime() - run.begunNanos());
             PastRun last = new PastRun(due.scheduledFor(), due.firedAt(), ended);
-            context().remind(due.name(), putOff ? Due.PUT_OFF : nextOf(schedule, last));
+            context().remind(due.name(), putOff ? Due.PUT_OFF : nextOf(run.schedule(), last));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.boot.internal.transactions.TurnTransaction;
+import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
@@ -49,9 +49,6 @@ final class ScheduledMethod implements Runnable {
                 .observation(null, CONVENTION, () -> context, registry)
                 .observe(() -> {
                     call(bean);
-                    if (transactional) {
-                        TurnTransaction.flush();
-                    }
                     context.setComplete(true);
                 });
     }
@@ -59,6 +56,10 @@ final class ScheduledMethod implements Runnable {
     private void call(Object bean) {
         Method callable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(callable);
+        if (transactional) {
+            TurnInterceptor.callBeanOfJob(bean, callable);
+            return;
+        }
         Object result = KotlinDetector.isSuspendingFunction(callable)
                 ? SuspendingFunctions.call(callable, bean)
                 : AsyncJobInterceptor.callAndWait(method, () -> ReflectionUtils.invokeMethod(callable, bean));

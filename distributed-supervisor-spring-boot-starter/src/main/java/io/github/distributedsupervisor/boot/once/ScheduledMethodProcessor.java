@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -52,9 +53,13 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
 
     @Override
     protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
-        if (AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
+        OncePerCluster once = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
+        if (once != null) {
             beans().requireKnown(method, bean);
             AsyncJobInterceptor.addTo(bean);
+            if (once.transactional()) {
+                TurnInterceptor.addTo(bean);
+            }
         } else {
             super.processScheduled(scheduled, method, bean);
         }

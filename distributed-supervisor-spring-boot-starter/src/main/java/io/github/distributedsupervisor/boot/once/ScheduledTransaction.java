@@ -24,6 +24,17 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     }
 
     @Override
+    public void planNextRun() {
+        planOnce(false);
+    }
+
+    @Override
+    public boolean wasInterrupted(Throwable failure) {
+        JobRun run = JobRun.current();
+        return Thread.currentThread().isInterrupted() || (run != null && run.isRepeatedAfter(failure));
+    }
+
+    @Override
     public Method method() {
         return method;
     }

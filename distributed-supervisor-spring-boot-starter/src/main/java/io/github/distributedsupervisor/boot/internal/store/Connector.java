@@ -113,7 +113,7 @@ final class Connector {
         }
     }
 
-    private static @Nullable String ask(Connection connection, String expression) throws SQLException {
+    static @Nullable String ask(Connection connection, String expression) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet answer = statement.executeQuery("SELECT " + expression)) {
             return answer.next() ? answer.getString(1) : null;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads the store of the other mode, which loads the children
  * @param statements runs the statements about the list
  * @param tables the names of the tables
+ * @param place where they are
  * @param owner the key of the rows
  * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
  * @param toleranceMillis the outage tolerance
@@ -36,6 +37,7 @@ public record JdbcClusterDatabase(
         JdbcChildStore reads,
         Statements statements,
         Tables tables,
+        TablePlace place,
         Owner owner,
         Duration lease,
         long toleranceMillis,
@@ -65,7 +67,7 @@ public record JdbcClusterDatabase(
             return Optional.empty();
         }
         OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether());
-        return Optional.of(new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, lease))));
+        return Optional.of(new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease))));
     }
 
     @Override

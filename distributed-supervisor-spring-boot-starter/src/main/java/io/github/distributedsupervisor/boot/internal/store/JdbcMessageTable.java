@@ -28,6 +28,7 @@ public final class JdbcMessageTable implements MessageTable {
     private static final int SMALL_BYTES = 16_384;
 
     private static final String COLUMNS = "id, receiver, due_since, attempts, retry_at, failure, ";
+    private static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
     private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
 
     /** An id can be used again after a restore. */
@@ -35,6 +36,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     private final Statements statements;
     private final Tables tables;
+    private final TablePlace place;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
@@ -52,9 +54,15 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     public JdbcMessageTable(
-            Statements statements, Tables tables, Owner owner, MessageFailure.Retries retries, Sender sender) {
+            Statements statements,
+            Tables tables,
+            TablePlace place,
+            Owner owner,
+            MessageFailure.Retries retries,
+            Sender sender) {
         this.statements = statements;
         this.tables = tables;
+        this.place = place;
         this.table = tables.message();
         this.owner = owner;
         this.dialect = Objects.requireNonNull(statements.dialect());
@@ -79,10 +87,16 @@ public final class JdbcMessageTable implements MessageTable {
         if (connection == null) {
             return false;
         }
-        try (PreparedStatement statement = connection.prepareStatement(insert())) {
-            statements.bind(statement, 1, valuesOf(message));
-            statement.executeUpdate();
+        try {
+            boolean sent =
+                    insertOn(connection, message) || (place.isReachedBy(connection) && insertOn(connection, message));
+            if (!sent) {
+                throw TablePlace.otherDatabase(nothingSent(message), null);
+            }
         } catch (SQLException e) {
+            if (place.hasFailedElsewhere(e, place.message)) {
+                throw TablePlace.otherDatabase(nothingSent(message), e);
+            }
             throw notSent(
                     message,
                     e,
@@ -90,6 +104,18 @@ public final class JdbcMessageTable implements MessageTable {
         }
         sender.afterCommit(committed);
         return true;
+    }
+
+    /** Inserts nothing in another database. The commit must be durable, because the receiver may act on another system. */
+    private boolean insertOn(Connection connection, NewMessage message) throws SQLException {
+        String sql = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ? WHERE " + place.condition()
+                + (dialect == Dialect.POSTGRESQL
+                        ? " AND concat(" + PostgresSettings.SYNCHRONOUS + ") IS NOT NULL"
+                        : "");
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statements.bind(statement, 1, List.of(valuesOf(message), place.database()));
+            return statement.executeUpdate() == 1;
+        }
     }
 
     @Override
@@ -100,15 +126,16 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public void insert(NewMessage message) {
         try {
-            statements.once(Purpose.WRITE).write(insert(), valuesOf(message));
+            statements
+                    .once(Purpose.WRITE)
+                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
         } catch (DataAccessException e) {
             throw notSent(message, e.getCause(), e);
         }
     }
 
-    private String insert() {
-        return "INSERT INTO " + table
-                + " (cluster_name, supervisor_name, receiver, due_at, due_since, content) VALUES (?, ?, ?, ?, ?, ?)";
+    private static String nothingSent(NewMessage message) {
+        return "nothing was sent to child '" + message.receiver() + "'";
     }
 
     private List<?> valuesOf(NewMessage message) {
@@ -121,9 +148,22 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, DataAccessException otherwise) {
+        if (cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DUPLICATE_KEY) {
+            return new SupervisorException(
+                    nothingSent(message) + ", because the sequence of the table '" + table
+                            + "' is behind its rows, as after logical replication. Run ALTER TABLE " + table
+                            + " ALTER COLUMN id RESTART WITH n, where n is above the highest id",
+                    cause);
+        }
+        if (cause instanceof SQLException failure && RowInTransaction.lacksRights(failure)) {
+            return new SupervisorException(
+                    nothingSent(message) + ", because the table '" + table + "' may not be written. Grant INSERT"
+                            + " on it to the user, and to each role that a transaction sets",
+                    cause);
+        }
         return isDenied(cause)
                 ? new SupervisorException(
-                        "nothing was sent to child '" + message.receiver() + "', because the table '" + table
+                        nothingSent(message) + ", because the table '" + table
                                 + "' is missing, or may not be written. Create it"
                                 + ClusterSchema.howToRun(dialect.messagesScript(), false),
                         cause)
@@ -181,8 +221,8 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     /** In the transaction of the turn that has handled it. */
-    static OwnedRowWrites.Update deletion(Tables tables, StoredMessage message) {
-        return new OwnedRowWrites.Update("DELETE FROM " + tables.message() + THIS_ONE, List.copyOf(keyOf(message)));
+    static OwnedRowWrites.Update deletion(TablePlace place, StoredMessage message) {
+        return new OwnedRowWrites.Update("DELETE FROM " + place.message + THIS_ONE, List.copyOf(keyOf(message)));
     }
 
     @Override

@@ -98,9 +98,13 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
         return writes().write(update.sql(), update.values());
     }
 
-    Update update(Row row, String condition, Object... values) {
-        String sql = "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE
-                + " AND child_name = ?" + condition;
+    private Update update(Row row, String condition, Object... values) {
+        return updateIn(tables.child(), row, condition, values);
+    }
+
+    Update updateIn(String table, Row row, String condition, Object... values) {
+        String sql = "UPDATE " + table + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE + " AND child_name = ?"
+                + condition;
         return new Update(
                 sql,
                 List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(values)));

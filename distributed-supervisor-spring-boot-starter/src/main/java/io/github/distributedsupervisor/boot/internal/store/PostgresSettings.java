@@ -12,10 +12,12 @@ final class PostgresSettings {
     /** A wrapper may replace the session behind its connection, for example after a failover. */
     private static final String OF_DRIVER = "org.postgresql.jdbc.PgConnection";
 
-    /** Lets a commit wait for the disk and the replica, and tell when that wait was cancelled. */
-    static final String DURABILITY = "set_config('client_min_messages', 'warning', true),"
-            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
+    /** Lets a commit wait for the disk and the replica. */
+    static final String SYNCHRONOUS = "CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
             + " THEN set_config('synchronous_commit', 'on', true) END";
+
+    /** Also lets the commit tell when that wait was cancelled. */
+    static final String DURABILITY = "set_config('client_min_messages', 'warning', true), " + SYNCHRONOUS;
 
     /**
      * With a higher isolation level, the heartbeats of two nodes would fail each other. This and all writes return only

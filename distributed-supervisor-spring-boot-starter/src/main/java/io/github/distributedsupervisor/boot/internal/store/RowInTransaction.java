@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.internal.store.RowTable.Row;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 
 /**
  * The statements that the library adds to a transaction of the application. On PostgreSQL, all settings end with the
@@ -22,19 +26,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowInTransaction implements TurnStatements {
 
-    /** Returns only a boolean, so that the driver sends it together with the next statement. */
+    /** A setting that ends with the transaction, so that a later one lacks it. */
+    private static final String MARK = "distributed_supervisor.turn";
+
+    /**
+     * Also tells whether the transaction is still that of the turn, and in the right database. Returns only booleans, so that the
+     * driver sends it together with the next statement.
+     */
     private static final String LIMITS = "SELECT concat("
             + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
-            + PostgresSettings.DURABILITY + ") IS NULL; ";
+            + PostgresSettings.DURABILITY + ") IS NULL, current_setting('" + MARK + "', true) = 'on', ";
 
     /** Invalid values, constraints, conflicts, errors of triggers, and a lock that was not granted. */
-    private static final Pattern REFUSED_COMMIT = Pattern.compile("(22|23|42|P0)...|40001|40P01|55P03");
+    private static final Pattern REFUSED_COMMIT =
+            Pattern.compile("(21|22|23|27|2F|38|39|42|44|54|P0)...|40001|40P01|55P03");
 
     /** Missing rights and errors of triggers on the table of the library. No child is at fault, and all would be quarantined. */
     private static final Pattern REFUSED_ROW = Pattern.compile("(42|P0)...");
 
-    /** Connections, conflicts, resources, shutdowns and locks, then H2's states for a lock and a closed database. */
-    private static final Pattern PASSING = Pattern.compile("(08|40|53|57P|58).+|55P03|25P03|HYT00|900(07|67|98)|90121");
+    /** Connections, conflicts, resources, shutdowns and the limits of a transaction, then H2's states for a closed database. */
+    private static final Pattern PASSING = Pattern.compile("(08|40|53|57P|58).+|25P0[34]|900(07|67|98)|90121");
 
     private static final Map<Integer, String> ISOLATIONS = Map.of(
             Connection.TRANSACTION_READ_UNCOMMITTED, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED",
@@ -43,15 +54,17 @@ public final class RowInTransaction implements TurnStatements {
             Connection.TRANSACTION_SERIALIZABLE, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
 
     private final OwnedRowWrites writes;
+    private final TablePlace place;
     private final Statements statements;
     private final boolean postgres;
     private final String limits;
 
-    RowInTransaction(OwnedRowWrites writes, Duration lease) {
+    RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease) {
+        this.place = place;
         this.writes = writes;
         this.statements = writes.statements();
         this.postgres = statements.dialect() == Dialect.POSTGRESQL;
-        this.limits = postgres ? LIMITS.replace("#", Long.toString(lease.toMillis())) : "";
+        this.limits = postgres ? LIMITS.replace("#", Long.toString(lease.toMillis())) + place.condition() + "; " : "";
     }
 
     /** The driver of PostgreSQL would change the session, which a pooler then gives to somebody else. */
@@ -60,13 +73,18 @@ public final class RowInTransaction implements TurnStatements {
         return postgres ? ISOLATIONS.get(level) : null;
     }
 
-    /** Lets the server end the transaction of a paused host, so that its successor can change the same rows. */
+    /**
+     * Lets the server end the transaction of a paused host, so that its successor can change the same rows. A host that stops
+     * reading a large result is not idle, and needs the limit of TCP. Unlike a query, {@code SET} takes no snapshot.
+     */
     @Override
     public void begin(Connection connection, int idleSeconds) throws SQLException {
         if (postgres) {
-            try (PreparedStatement statement = connection.prepareStatement(
-                    "SELECT set_config('idle_in_transaction_session_timeout', ?, true) IS NULL")) {
-                statement.setString(1, idleSeconds + "s");
+            long millis = Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L);
+            boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
+            try (PreparedStatement statement = connection.prepareStatement("SET LOCAL " + MARK
+                    + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
+                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : ""))) {
                 statement.execute();
             }
         }
@@ -76,35 +94,58 @@ public final class RowInTransaction implements TurnStatements {
     @Override
     public boolean write(Connection connection, StoredChild child, @Nullable StoredMessage handled)
             throws SQLException {
-        OwnedRowWrites.Update update = writes.update(
-                new Row(child, 0), " AND incarnation = ? AND revision = ?", child.incarnation(), child.revision() - 1);
+        OwnedRowWrites.Update update = writes.updateIn(
+                place.child,
+                new Row(child, 0),
+                " AND incarnation = ? AND revision = ?",
+                child.incarnation(),
+                child.revision() - 1);
         connection.clearWarnings();
-        List<OwnedRowWrites.Update> all = handled == null
-                ? List.of(update)
-                : List.of(JdbcMessageTable.deletion(writes.tables(), handled), update);
+        List<OwnedRowWrites.Update> all =
+                handled == null ? List.of(update) : List.of(JdbcMessageTable.deletion(place, handled), update);
         try {
-            List<Integer> counts = postgres ? runTogether(connection, all) : runEach(connection, all);
+            List<Integer> counts = postgres ? runTogether(connection, all, child) : runEach(connection, all, child);
             if (handled != null && counts.get(0) != 1) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
             return counts.get(counts.size() - 1) == 1;
         } catch (SQLException e) {
-            if (REFUSED_ROW.matcher(String.valueOf(e.getSQLState())).matches()) {
-                throw new NotCommittedException("the database has refused to change its row: " + e.getMessage(), e);
+            if (place.hasFailedElsewhere(e, handled == null ? place.child : place.message)) {
+                throw otherDatabase(child, e);
+            }
+            if (isLocked(e)
+                    || REFUSED_ROW.matcher(String.valueOf(e.getSQLState())).matches()) {
+                throw new NotCommittedException(
+                        "the database has refused to change its row: " + e.getMessage()
+                                + (lacksRights(e)
+                                        ? ". The user, and each role that a transaction sets, needs SELECT and UPDATE on "
+                                                + place.child + ", and SELECT, INSERT and DELETE on " + place.message
+                                        : ""),
+                        e);
             }
             throw e;
         }
     }
 
     /** Sends the limits and all changes in one round trip. Returns how many rows each has changed. */
-    private List<Integer> runTogether(Connection connection, List<OwnedRowWrites.Update> all) throws SQLException {
+    private List<Integer> runTogether(Connection connection, List<OwnedRowWrites.Update> all, StoredChild child)
+            throws SQLException {
         String sql = all.stream().map(OwnedRowWrites.Update::sql).collect(Collectors.joining("; ", limits, ""));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statements.bind(
                     statement,
                     1,
-                    all.stream().map(OwnedRowWrites.Update::values).toList());
+                    List.of(
+                            place.database(),
+                            all.stream().map(OwnedRowWrites.Update::values).toList()));
             statement.execute();
+            ResultSet checks = statement.getResultSet();
+            if (!checks.next() || !checks.getBoolean(2)) {
+                throw new BrokenTransactionException(child.name());
+            }
+            if (!checks.getBoolean(3)) {
+                requireDatabase(connection, child);
+            }
             List<Integer> counts = new ArrayList<>();
             while (counts.size() < all.size()) {
                 statement.getMoreResults();
@@ -114,7 +155,24 @@ public final class RowInTransaction implements TurnStatements {
         }
     }
 
-    private List<Integer> runEach(Connection connection, List<OwnedRowWrites.Update> all) throws SQLException {
+    private void requireDatabase(Connection connection, StoredChild child) throws SQLException {
+        try {
+            if (!place.isReachedBy(connection)) {
+                throw otherDatabase(child, null);
+            }
+        } catch (DataAccessException | StoreBusyException e) {
+            throw new NotCommittedException(
+                    "the database has restarted, and does not answer yet: " + e.getMessage(), e);
+        }
+    }
+
+    private static RuntimeException otherDatabase(StoredChild child, @Nullable SQLException cause) {
+        return TablePlace.otherDatabase("child '" + child.name() + "' has saved nothing", cause);
+    }
+
+    private List<Integer> runEach(Connection connection, List<OwnedRowWrites.Update> all, StoredChild child)
+            throws SQLException {
+        requireDatabase(connection, child);
         List<Integer> counts = new ArrayList<>();
         for (OwnedRowWrites.Update each : all) {
             try (PreparedStatement statement = connection.prepareStatement(each.sql())) {
@@ -136,7 +194,31 @@ public final class RowInTransaction implements TurnStatements {
 
     /** Whether the server has answered a commit with an error of the transaction, which it has then rolled back. */
     public static boolean isRefusal(SQLException failure) {
-        return REFUSED_COMMIT.matcher(String.valueOf(failure.getSQLState())).matches();
+        return REFUSED_COMMIT.matcher(String.valueOf(failure.getSQLState())).matches() || isRaisedByTrigger(failure);
+    }
+
+    /** A trigger may choose any state. */
+    private static boolean isRaisedByTrigger(SQLException failure) {
+        return "exec_stmt_raise".equals(Statements.routineOf(failure));
+    }
+
+    /** Whether a statement has not got a lock in time. */
+    public static boolean isLocked(SQLException failure) {
+        return "55P03".equals(failure.getSQLState()) || "HYT00".equals(failure.getSQLState());
+    }
+
+    /** Whether an isolation level was refused because the transaction has run a query. */
+    public static boolean isTooLate(SQLException failure) {
+        return "25001".equals(failure.getSQLState());
+    }
+
+    /** Whether an earlier statement of the transaction has failed. */
+    public static boolean isAborted(SQLException failure) {
+        return "25P02".equals(failure.getSQLState());
+    }
+
+    static boolean lacksRights(SQLException failure) {
+        return "42501".equals(failure.getSQLState());
     }
 
     /** Whether a statement has failed through a conflict, or because the database is not available. */
@@ -154,7 +236,7 @@ public final class RowInTransaction implements TurnStatements {
 
     /** Continues the name of what has failed. Empty if nothing is known. */
     public static String adviceOn(SQLException failure) {
-        return "25P02".equals(failure.getSQLState())
+        return isAborted(failure)
                 ? ", which is impossible because the method has caught the exception of a statement. PostgreSQL commits nothing"
                         + " after that. Avoid the error, for example with ON CONFLICT, or let the exception pass"
                 : "";

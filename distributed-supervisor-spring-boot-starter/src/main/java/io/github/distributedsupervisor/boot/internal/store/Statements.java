@@ -140,15 +140,20 @@ public final class Statements {
         /** Returns whether a row was changed, when that is on the disk. A duplicate key changes none. */
         boolean write(String sql, Object... values) {
             try {
-                return run(sql, values, executed -> {
-                    if (executed.getUpdateCount() > 0) {
-                        forceToDisk(executed.getConnection());
-                    }
-                    return executed.getUpdateCount() > 0;
-                });
+                return writeOrFail(sql, values);
             } catch (DuplicateKeyException e) {
                 return false;
             }
+        }
+
+        /** Like {@link #write}, but a duplicate key is an error. */
+        boolean writeOrFail(String sql, Object... values) {
+            return run(sql, values, executed -> {
+                if (executed.getUpdateCount() > 0) {
+                    forceToDisk(executed.getConnection());
+                }
+                return executed.getUpdateCount() > 0;
+            });
         }
 
         /** Like {@link #write}, for a sign of life, which H2 need not force to the disk. */
@@ -284,7 +289,7 @@ public final class Statements {
     }
 
     /** The function in PostgreSQL's source that has reported something; null when the driver does not tell. */
-    private static @Nullable String routineOf(SQLException report) {
+    static @Nullable String routineOf(SQLException report) {
         String origin = "serverErrorMessage.routine";
         BeanWrapper details = PropertyAccessorFactory.forBeanPropertyAccess(report);
         return details.isReadableProperty(origin) ? String.valueOf(details.getPropertyValue(origin)) : null;

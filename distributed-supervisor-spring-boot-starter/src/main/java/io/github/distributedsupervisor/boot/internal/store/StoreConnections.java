@@ -44,6 +44,7 @@ final class StoreConnections implements AutoCloseable {
     private static final long AFTER_DENIAL_MILLIS = 5_000;
 
     private final Connector connector;
+    private final Borrower borrower = new Borrower();
     private final int limit;
 
     /** The one that was used last comes last. */
@@ -101,7 +102,7 @@ final class StoreConnections implements AutoCloseable {
         Place place = awaitPlace(purpose, seconds * 1_000L);
         try {
             if (place.link == null) {
-                place.link = connector.borrow();
+                place.link = connector.logsIn() ? connector.borrow() : borrower.borrow(connector);
             }
             return place;
         } finally {
@@ -235,7 +236,7 @@ final class StoreConnections implements AutoCloseable {
                 || (failedLogin != null && failedLogin.delaysNext())) {
             return;
         }
-        Thread thread = new Thread(this::logIn, "distributed-supervisor-login");
+        Thread thread = new Thread(null, this::logIn, "distributed-supervisor-login", 0, false);
         thread.setDaemon(true);
         thread.start();
         logins.put(thread, System.nanoTime());
@@ -340,6 +341,7 @@ final class StoreConnections implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
+        borrower.close();
         takeIdle(0).forEach(Link::close);
     }
 }

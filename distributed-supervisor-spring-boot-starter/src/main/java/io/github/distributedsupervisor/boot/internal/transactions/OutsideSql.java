@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -21,7 +22,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Reports SQL that the thread of a transactional child commits apart from the child's state, once for each method. It sees
- * the transactions of the application's managers, and the writes of {@code JdbcClient} and {@code JdbcTemplate} without one.
+ * the transactions of the application's managers, and the writes of {@code JdbcClient}, {@code JdbcTemplate}, jOOQ and MyBatis
+ * without one.
  */
 final class OutsideSql {
 
@@ -55,16 +57,43 @@ final class OutsideSql {
         return watches::remove;
     }
 
-    /** Spring Boot's {@code JdbcClient} uses this bean too. */
-    void listenTo(JdbcTemplate template) {
-        DataSource given = template.getDataSource();
-        if (given != null) {
-            template.setDataSource(
-                    new WatchedDataSource(given, () -> watches.get() != null, () -> report("without a transaction")));
+    /** Called once, before the first transactional child starts. */
+    static OutsideSql of(BeanFactory beanFactory) {
+        OutsideSql outside = new OutsideSql();
+        beanFactory.getBeanProvider(JdbcTemplate.class).forEach(outside::listenTo);
+        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
+        if (Libraries.JOOQ) {
+            WithJooq.watch(beanFactory, outside::beforeStatement);
+        }
+        if (Libraries.MYBATIS) {
+            WithMyBatis.watch(beanFactory, outside::watched);
+        }
+        return outside;
+    }
+
+    private DataSource watched(DataSource given) {
+        return new WatchedDataSource(given, () -> watches.get() != null, () -> report("without a transaction"));
+    }
+
+    private void beforeStatement(Connection connection, String sql) {
+        try {
+            if (watches.get() != null && WatchedDataSource.writes(sql) && connection.getAutoCommit()) {
+                report("without a transaction");
+            }
+        } catch (SQLException e) {
+            LOGGER.debug("Cannot ask whether a connection has a transaction", e); // then the statement fails too
         }
     }
 
-    void listenTo(ConfigurableTransactionManager manager) {
+    /** Spring Boot's {@code JdbcClient} uses this bean too. */
+    private void listenTo(JdbcTemplate template) {
+        DataSource given = template.getDataSource();
+        if (given != null) {
+            template.setDataSource(watched(given));
+        }
+    }
+
+    private void listenTo(ConfigurableTransactionManager manager) {
         DataSource ofManager = TransactionManagers.dataSourceOf(manager);
         manager.addListener(new TransactionExecutionListener() {
 

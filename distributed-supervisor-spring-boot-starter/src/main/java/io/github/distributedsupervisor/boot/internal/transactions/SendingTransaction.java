@@ -2,45 +2,36 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.ConfigurableTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Finds Spring's transaction on the thread that sends a durable message. */
 public record SendingTransaction(TransactionManagers managers) implements JdbcMessageTable.Sender {
 
-    /** Marks a transaction whose commit has begun. Spring calls it active until its {@code afterCommit} callbacks have run. */
-    private static final TransactionSynchronization COMMITTED = new TransactionSynchronization() {};
+    /** Spring calls a transaction active until its {@code afterCommit} callbacks have run, so its end must be watched. */
+    static void commitBegins(Object manager) {
+        Sends.current().session = OrmSession.of(manager);
+    }
 
-    private static final TransactionExecutionListener MARKS_COMMITS = new TransactionExecutionListener() {
-        @Override
-        public void beforeCommit(TransactionExecution transaction) {
-            if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
-                TransactionSynchronizationManager.registerSynchronization(COMMITTED);
-            }
-        }
-    };
-
-    /** Called at the start, before anything can be sent. */
-    public static void watchCommits(BeanFactory beanFactory) {
-        beanFactory
-                .getBeanProvider(ConfigurableTransactionManager.class)
-                .forEach(manager -> manager.addListener(MARKS_COMMITS));
+    /** Whether this thread has a transaction of this data source. */
+    static boolean isOpen(DataSource dataSource) {
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                && isInTransaction(dataSource, holder);
     }
 
     @Override
     public @Nullable Connection connection(String receiver) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()
-                || TransactionSynchronizationManager.getSynchronizations().contains(COMMITTED)) {
+                || Sends.current().hasEnded()) {
             return null; // also in a listener that runs when the transaction has ended
         }
         String refusal = "nothing was sent to child '" + receiver + "', because the transaction '"
@@ -54,7 +45,7 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             if (resource.getKey() instanceof DataSource dataSource
                     && resource.getValue() instanceof ConnectionHolder holder
                     && isInTransaction(dataSource, holder)
-                    && managers.hasTables(dataSource)) {
+                    && managers.mayHaveTables(dataSource)) {
                 return holder.getConnection();
             }
         }
@@ -85,13 +76,61 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
     @Override
     public void afterCommit(Runnable action) {
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCompletion(int status) {
-                if (status == STATUS_COMMITTED) {
-                    action.run();
-                }
+        Sends.current().afterCommit.add(action);
+    }
+
+    /** The one synchronization for all sends of a transaction. It comes before those of the application. */
+    private static final class Sends implements TransactionSynchronization, PriorityOrdered {
+
+        private final List<Runnable> afterCommit = new ArrayList<>(0);
+        private boolean committed;
+
+        /** Null until the commit begins, and without Hibernate. */
+        private @Nullable OrmSession session;
+
+        static Sends current() {
+            if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends known) {
+                return known;
             }
-        });
+            Sends sends = new Sends();
+            TransactionSynchronizationManager.registerSynchronization(sends);
+            sends.resume();
+            return sends;
+        }
+
+        boolean hasEnded() {
+            return committed || (session != null && !session.isInTransaction());
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void suspend() {
+            TransactionSynchronizationManager.unbindResourceIfPossible(Sends.class);
+        }
+
+        @Override
+        public void resume() {
+            TransactionSynchronizationManager.bindResource(Sends.class, this);
+        }
+
+        @Override
+        public void afterCommit() {
+            if (!committed) {
+                committed = true;
+                afterCommit.forEach(Runnable::run);
+            }
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            suspend();
+            if (status == STATUS_COMMITTED) {
+                afterCommit(); // skipped when that of another synchronization has failed
+            }
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.QueryTimeoutException;
@@ -45,7 +46,9 @@ public record SpringTransactions(
                 child instanceof TransactionalJob job && method.getName().equals("onSchedule")
                         ? methods.find(job.beanClass(), job.method())
                         : methods.find(type, method);
-        return found == null ? null : boundaryOf(found, child instanceof TransactionalJob);
+        return found == null
+                ? null
+                : new OfMethod(found, boundaryOf(found.definition(), child instanceof TransactionalJob));
     }
 
     @Override
@@ -63,7 +66,7 @@ public record SpringTransactions(
         return boundaryOf(methods.afterMethod(), false);
     }
 
-    private Boundary boundaryOf(TransactionalMethods.Found found, boolean ofJob) {
+    private Boundary boundaryOf(TransactionalMethods.Definition found, boolean ofJob) {
         return new Boundary() {
             @Override
             public Permits permits() {
@@ -80,6 +83,36 @@ public record SpringTransactions(
                 }
             }
         };
+    }
+
+    private record OfMethod(TransactionalMethods.Found found, Boundary plain) implements Boundary {
+
+        @Override
+        public Permits permits() {
+            return plain.permits();
+        }
+
+        @Override
+        public Transaction begin(String child) {
+            return plain.begin(child);
+        }
+
+        @Override
+        public @Nullable Object call(Child child, Code withAdvice, Transactions.Scope scope) throws Throwable {
+            return child instanceof TransactionalJob job
+                    ? TurnInterceptor.runJob(job, found, withAdvice, scope)
+                    : TurnInterceptor.callChild(child, found, withAdvice, scope);
+        }
+
+        @Override
+        public AtomicBoolean changesResultLater() {
+            return found.changesResultLater();
+        }
+    }
+
+    @Override
+    public Runnable readLatest(String child) {
+        return methods.latestReads.begin(child);
     }
 
     @Override
@@ -105,7 +138,7 @@ public record SpringTransactions(
         return causes;
     }
 
-    private static boolean isOfDatabase(Throwable failure) {
+    static boolean isOfDatabase(Throwable failure) {
         return failure instanceof CannotGetJdbcConnectionException
                 || (failure instanceof CannotCreateTransactionException
                         && !(failure instanceof NestedTransactionNotSupportedException))
@@ -114,13 +147,21 @@ public record SpringTransactions(
 
     static boolean isConflict(Throwable failure) {
         return failure instanceof ConcurrencyFailureException
-                || failure.getClass().getName().equals(STALE_ENTITY);
+                || failure.getClass().getName().equals(STALE_ENTITY)
+                || (failure instanceof SQLException sql && RowInTransaction.isLocked(sql));
+    }
+
+    /** Hibernate has no class of its own for that. */
+    private static boolean isTimeoutOfHibernate(Throwable failure) {
+        return failure.getClass().getName().equals("org.hibernate.TransactionException")
+                && String.valueOf(failure.getMessage()).contains("timeout expired");
     }
 
     private static boolean isContention(Throwable failure) {
         return isConflict(failure)
                 || failure instanceof QueryTimeoutException
                 || failure instanceof TransactionTimedOutException
+                || isTimeoutOfHibernate(failure)
                 || (failure instanceof SQLException sql && RowInTransaction.isCancelled(sql));
     }
 }

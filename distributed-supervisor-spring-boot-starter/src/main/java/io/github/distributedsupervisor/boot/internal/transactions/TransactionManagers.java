@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
+import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -17,14 +19,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
-import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
@@ -42,15 +43,21 @@ public final class TransactionManagers {
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final DataSource ofStore;
-    private final Map<DataSource, Boolean> withTables = new ConcurrentHashMap<>();
+    private final Set<DataSource> withTables = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
-    private final boolean tableExists;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
 
-    /** @param permits shared by all managers of the data source */
+    /**
+     * @param permits shared by all managers of the data source
+     * @param queriesFirst whether its transactions begin with a query of the application, so that only the driver can set their isolation level
+     */
     record Manager(
-            AbstractPlatformTransactionManager spring, DataSource dataSource, Permits permits, AtomicBoolean warned) {
+            AbstractPlatformTransactionManager spring,
+            DataSource dataSource,
+            Permits permits,
+            AtomicBoolean warned,
+            AtomicBoolean queriesFirst) {
 
         /** Turns leave half of the pool free, so a long wait means that the application holds the rest. */
         void noteWait(String child, Duration waited) {
@@ -65,13 +72,10 @@ public final class TransactionManagers {
         }
     }
 
-    /** @param tableExists false where the test kit keeps the rows in memory */
-    public TransactionManagers(
-            ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table, boolean tableExists) {
+    public TransactionManagers(ConfigurableListableBeanFactory beanFactory, DataSource ofStore, String table) {
         this.beanFactory = beanFactory;
         this.ofStore = ofStore;
         this.table = table;
-        this.tableExists = tableExists;
     }
 
     /** @param who names what is transactional, at the beginning of a sentence */
@@ -86,8 +90,16 @@ public final class TransactionManagers {
     }
 
     /** @param qualifier empty for the default */
-    synchronized Manager find(String who, @Nullable String qualifier) {
-        TransactionManager found = beanOf(who, qualifier);
+    Manager find(String who, @Nullable String qualifier, Class<?> type) {
+        return checked(who, beanOf(who, qualifier, type));
+    }
+
+    /** For a transaction that has only statements of the library, whichever managers the application has. */
+    Manager ofStore(String who) {
+        return checked(who, new JdbcTransactionManager(ofStore));
+    }
+
+    private synchronized Manager checked(String who, TransactionManager found) {
         DataSource dataSource = dataSourceOf(found);
         if (!(found instanceof AbstractPlatformTransactionManager manager)
                 || manager.getTransactionSynchronization() == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
@@ -103,13 +115,17 @@ public final class TransactionManagers {
             requireSameTable(who, dataSource);
             permits.put(dataSource, new Permits(Math.max(1, sizeOf(dataSource) / 2)));
         }
-        return new Manager(manager, dataSource, permits.get(dataSource), warned);
+        return new Manager(manager, dataSource, permits.get(dataSource), warned, new AtomicBoolean());
     }
 
-    private TransactionManager beanOf(String who, @Nullable String qualifier) {
+    private TransactionManager beanOf(String who, @Nullable String qualifier, Class<?> type) {
         try {
             if (StringUtils.hasText(qualifier)) {
                 return BeanFactoryAnnotationUtils.qualifiedBeanOfType(beanFactory, TransactionManager.class, qualifier);
+            }
+            TransactionManager ofClass = qualifiedBy(type);
+            if (ofClass != null) {
+                return ofClass;
             }
             TransactionManagementConfigurer configurer = beanFactory
                     .getBeanProvider(TransactionManagementConfigurer.class)
@@ -122,6 +138,18 @@ public final class TransactionManagers {
                     who + " has @Transactional, but its transaction manager is not found: " + e.getMessage(),
                     "Define one, mark one with @Primary, or name it in the annotation.",
                     e);
+        }
+    }
+
+    /** Spring ignores a {@code @Qualifier} on the class that names no transaction manager. */
+    private @Nullable TransactionManager qualifiedBy(Class<?> type) {
+        String qualifier = BeanFactoryAnnotationUtils.getQualifierValue(type);
+        try {
+            return StringUtils.hasText(qualifier)
+                    ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beanFactory, TransactionManager.class, qualifier)
+                    : null;
+        } catch (NoSuchBeanDefinitionException e) {
+            return null;
         }
     }
 
@@ -150,48 +178,28 @@ public final class TransactionManagers {
         }
     }
 
-    /** Whether a transaction of this data source can write the supervisor's tables. It may ask that connection. */
-    boolean hasTables(DataSource dataSource) {
-        Boolean known = withTables.get(dataSource);
-        if (known == null) {
-            known = differenceOf(dataSource) == null;
-            withTables.put(dataSource, known);
+    /**
+     * Whether a data source has ever led to the supervisor's database. It may ask this thread's connection. A data source can
+     * route, so each statement checks its database again.
+     */
+    boolean mayHaveTables(DataSource dataSource) {
+        if (!withTables.contains(dataSource)
+                && (dataSource.equals(ofStore)
+                        || TablePlace.databaseOf(dataSource).equals(TablePlace.databaseOf(ofStore)))) {
+            withTables.add(dataSource);
         }
-        return known;
+        return withTables.contains(dataSource);
     }
 
     /** The store may have a pool of its own for the same database. */
-    private @Nullable String differenceOf(DataSource dataSource) {
-        try {
-            return dataSource.equals(ofStore) || placeOfTable(dataSource).equals(placeOfTable(ofStore))
-                    ? null
-                    : "its table is another one";
-        } catch (BadSqlGrammarException e) {
-            return e.getMostSpecificCause().getMessage();
-        }
-    }
-
     private void requireSameTable(String who, DataSource dataSource) {
-        String difference = differenceOf(dataSource);
-        if (difference != null) {
+        if (!mayHaveTables(dataSource)) {
             throw new InvalidSupervisorSetupException(
                     who
                             + " must commit together with its child, but its transaction manager has another DataSource than the"
-                            + " table '" + table + "' of the supervisor: " + difference + ".",
+                            + " table '" + table + "' of the supervisor, which leads to another database.",
                     "Keep the supervisor's tables in the database of that transaction manager, or remove transactional = true.");
         }
-    }
-
-    private Map<String, ?> placeOfTable(DataSource dataSource) {
-        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-        if (tableExists) {
-            jdbc.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
-        }
-        return SupportedDatabases.requireForMode(ofStore) == Dialect.POSTGRESQL
-                ? jdbc.queryForMap(
-                        "SELECT current_database() AS d, extract(epoch FROM pg_postmaster_start_time()) AS s, CAST(to_regclass(?) AS oid) AS t",
-                        table)
-                : jdbc.queryForMap("SELECT DATABASE() AS d, DATABASE_PATH() AS p, CURRENT_SCHEMA AS s");
     }
 
     private int sizeOf(DataSource dataSource) {
@@ -202,13 +210,5 @@ public final class TransactionManagers {
                 .getDataSourcePoolMetadata(dataSource);
         Integer most = pool == null ? null : pool.getMax();
         return most == null || most < 1 ? USUAL_POOL : most;
-    }
-
-    /** Creates what reports the SQL that is not part of a turn. Called once, before the first transactional child starts. */
-    OutsideSql watchAll() {
-        OutsideSql outside = new OutsideSql();
-        beanFactory.getBeanProvider(JdbcTemplate.class).forEach(outside::listenTo);
-        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
-        return outside;
     }
 }

@@ -8,4 +8,10 @@ public interface TransactionalJob {
     Class<?> beanClass();
 
     Method method();
+
+    /** Called when the method has ended, so that the time of the next run commits with its SQL. */
+    void planNextRun();
+
+    /** Whether an exception of the method means that the run is repeated, so that it must not commit. */
+    boolean wasInterrupted(Throwable failure);
 }

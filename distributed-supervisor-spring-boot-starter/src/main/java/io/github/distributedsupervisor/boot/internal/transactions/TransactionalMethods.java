@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -37,33 +38,41 @@ public final class TransactionalMethods {
             "org.springframework.resilience.annotation.Retryable",
             "org.springframework.retry.annotation.Retryable",
             "io.github.resilience4j.retry.annotation.Retry");
+    private static final Set<String> CHECKS_RESULT = Set.of(
+            "org.springframework.security.access.prepost.PostAuthorize",
+            "org.springframework.security.access.prepost.PostFilter");
     private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
+
+    final LatestReads latestReads = new LatestReads();
 
     private final TransactionManagers managers;
     private final SingletonSupplier<TransactionAttributeSource> attributes;
     private final SingletonSupplier<OutsideSql> outside;
-    private final SingletonSupplier<Found> afterMethod;
+    private final SingletonSupplier<Definition> afterMethod;
     private final Map<Key, Optional<Found>> found = new ConcurrentHashMap<>();
     private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
     private record Key(Class<?> type, Method method) {}
 
     /** @param name for the transaction, as Spring would name it */
-    record Found(String name, TransactionAttribute attribute, TransactionManagers.Manager manager) {}
+    record Definition(String name, TransactionAttribute attribute, TransactionManagers.Manager manager) {}
+
+    /** A method with a transaction that may write. */
+    record Found(Class<?> type, Method method, Definition definition, AtomicBoolean changesResultLater) {}
 
     public TransactionalMethods(ConfigurableListableBeanFactory beanFactory, TransactionManagers managers) {
         this.managers = managers;
         String name = "The turn that sends or receives a durable message";
         this.afterMethod = SingletonSupplier.of(
-                () -> new Found(name, new DefaultTransactionAttribute(), managers.find(name, null)));
-        this.outside = SingletonSupplier.of(managers::watchAll);
+                () -> new Definition(name, new DefaultTransactionAttribute(), managers.ofStore(name)));
+        this.outside = SingletonSupplier.of(() -> OutsideSql.of(beanFactory));
         this.attributes = SingletonSupplier.of(() -> beanFactory
                 .getBeanProvider(TransactionAttributeSource.class)
                 .getIfUnique(() -> new AnnotationTransactionAttributeSource(false)));
     }
 
     /** The short transaction that follows a method without one. */
-    Found afterMethod() {
+    Definition afterMethod() {
         return afterMethod.obtain();
     }
 
@@ -91,6 +100,7 @@ public final class TransactionalMethods {
                 .filter(method -> !isOutsideTurns(type, method))
                 .forEach(method -> find(type, method));
         outside();
+        afterMethod();
         checked.add(type);
     }
 
@@ -101,7 +111,7 @@ public final class TransactionalMethods {
     }
 
     /** Whether it only captures, restores or converts the state. */
-    public static boolean isOfState(Class<?> type, Method method) {
+    static boolean isOfState(Class<?> type, Method method) {
         return Stateful.class.isAssignableFrom(type)
                 && Stream.of(Stateful.class.getMethods())
                         .anyMatch(each -> each.getName().equals(method.getName())
@@ -163,7 +173,8 @@ public final class TransactionalMethods {
                     "is called by the thread of a broker's listener",
                     "Let the listener call a method of the child through its reference.");
         }
-        return new Found(who, attribute, managers.find(who, attribute.getQualifier()));
+        Definition definition = new Definition(who, attribute, managers.find(who, attribute.getQualifier(), type));
+        return new Found(type, method, definition, new AtomicBoolean(hasAnnotation(type, method, CHECKS_RESULT)));
     }
 
     private static boolean endsLater(Method method) {

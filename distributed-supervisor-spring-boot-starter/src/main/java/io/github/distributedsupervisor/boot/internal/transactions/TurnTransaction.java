@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
-import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
@@ -11,29 +11,29 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.NoTransactionException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractTransactionStatus;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transaction around the method of one turn. It begins outside Spring's proxy, whose interceptor joins it, and it stays
- * open until the turn has written its row.
+ * The transaction around the method of one turn. Spring commits it, and the turn writes its row when no code of the application
+ * is left to run before that commit.
  */
-public final class TurnTransaction implements Transaction {
+final class TurnTransaction implements Transaction {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(TurnTransaction.class);
     private static final ThreadLocal<@Nullable TurnTransaction> CURRENT = new ThreadLocal<>();
@@ -41,22 +41,36 @@ public final class TurnTransaction implements Transaction {
     /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
     private static final int USUAL_SECONDS = 10;
 
-    private final TransactionalMethods.Found method;
+    private final TransactionalMethods.Definition method;
     private final TurnStatements rows;
-    private final TransactionStatus status;
+    private final AbstractTransactionStatus status;
     private final int limitSeconds;
     private final @Nullable String isolating;
     private final long beganNanos = System.nanoTime();
     private final AfterTransaction afterwards = new AfterTransaction();
     private final boolean ofJob;
-    private boolean rollbackWanted;
+    private Stage stage = Stage.OPEN;
+    private Runnable endOfWatch = () -> {};
+    private @Nullable GuardedConnection guard;
+    private @Nullable OrmSession session;
     private @Nullable Steps steps;
     private @Nullable StoredMessage handled;
+
+    /** What a step of the turn has thrown during the commit, which Hibernate and Spring would wrap. */
+    private @Nullable RuntimeException failedStep;
 
     /** The limit of the connection before the row was written; null until then. */
     private @Nullable Integer usualMillis;
 
-    private TurnTransaction(TransactionalMethods.Found method, boolean ofJob, TurnStatements rows) {
+    private enum Stage {
+        OPEN,
+        COMMITTING,
+        COMMITTED
+    }
+
+    /** @param isolating null when the driver sets the isolation level */
+    private TurnTransaction(
+            TransactionalMethods.Definition method, boolean ofJob, TurnStatements rows, @Nullable String isolating) {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition(method.attribute());
         definition.setName(method.name());
         int timeout = definition.getTimeout() > 0
@@ -66,31 +80,62 @@ public final class TurnTransaction implements Transaction {
         this.ofJob = ofJob;
         this.rows = rows;
         this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
-        this.isolating = rows.isolating(definition.getIsolationLevel());
+        this.isolating = isolating;
         if (isolating != null) {
             definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
         }
-        this.status = method.manager().spring().getTransaction(definition);
+        this.status = (AbstractTransactionStatus) method.manager().spring().getTransaction(definition);
     }
 
     static Transaction begin(
-            String child, TransactionalMethods.Found method, boolean ofJob, TurnStatements rows, OutsideSql outside) {
-        TurnTransaction transaction = new TurnTransaction(method, ofJob, rows);
+            String child,
+            TransactionalMethods.Definition method,
+            boolean ofJob,
+            TurnStatements rows,
+            OutsideSql outside) {
+        ManagerListener.addTo(method.manager().spring());
+        AtomicBoolean queriesFirst = method.manager().queriesFirst();
+        String isolating =
+                queriesFirst.get() ? null : rows.isolating(method.attribute().getIsolationLevel());
+        TurnTransaction transaction = new TurnTransaction(method, ofJob, rows, isolating);
         try {
-            TransactionSynchronizationManager.registerSynchronization(transaction.new First());
-            transaction.onConnection("begin", connection -> {
-                transaction.isolate(connection);
-                rows.begin(connection, transaction.limitSeconds);
-                return true;
-            });
-        } catch (RuntimeException e) {
+            transaction.prepare();
+        } catch (RuntimeException | Error e) {
             transaction.rollBack();
+            if (isolating != null && e.getCause() instanceof SQLException sql && RowInTransaction.isTooLate(sql)) {
+                queriesFirst.set(true);
+                return begin(child, method, ofJob, rows, outside);
+            }
             throw e;
         }
         CURRENT.set(transaction);
         transaction.afterwards.begin();
-        AfterTransaction.always(outside.watchBeside(child, method.name()));
+        transaction.endOfWatch = outside.watchBeside(child, method.name());
         return transaction;
+    }
+
+    private void prepare() {
+        if (!status.isNewTransaction()) {
+            throw new IllegalStateException(
+                    "the application has left a transaction open on the thread of " + method.name());
+        }
+        if (!(TransactionSynchronizationManager.getResource(method.manager().dataSource())
+                instanceof ConnectionHolder holder)) {
+            throw new IllegalStateException(
+                    "the transaction manager of " + method.name()
+                            + " does not share its JDBC connection. With JPA, set a JpaDialect that does, such as that of Hibernate");
+        }
+        guard = new GuardedConnection(holder);
+        TransactionSynchronizationManager.registerSynchronization(new First());
+        session = OrmSession.of(method.manager().spring());
+        if (session != null) {
+            session.afterCommit(this::committed);
+        }
+        onConnection("begin", connection -> {
+            isolate(connection);
+            rows.begin(connection, limitSeconds);
+            return true;
+        });
     }
 
     /** Spring is told the level, because it may compare that of each method which joins. */
@@ -109,38 +154,32 @@ public final class TurnTransaction implements Transaction {
         return current != null && current.status.equals(transaction);
     }
 
-    /** Sends the SQL that JPA has kept back, so that its failure is one of the method. */
-    public static void flush() {
-        TurnTransaction current = CURRENT.get();
-        if (current != null && !current.status.isRollbackOnly()) {
-            current.status.flush();
-        }
+    static TransactionStatus currentStatus() {
+        return Objects.requireNonNull(CURRENT.get()).status;
     }
 
-    /**
-     * Called when the method of a child has returned, inside Spring's interceptor. If it has asked for a rollback itself,
-     * its result counts. If only a bean has, whose exception it has caught, the commit fails.
-     */
-    public static void methodReturned() {
-        TurnTransaction current = CURRENT.get();
-        try {
-            if (current != null
-                    && TransactionAspectSupport.currentTransactionStatus()
-                            instanceof AbstractTransactionStatus joined) {
-                current.rollbackWanted |= joined.isLocalRollbackOnly();
-            }
-        } catch (NoTransactionException e) {
-            LOGGER.trace("No interceptor has joined the transaction", e);
-        }
-    }
-
+    /** If the method has asked for a rollback itself, its result counts. If only a bean has, the commit fails. */
     @Override
     public boolean mustRollBack(@Nullable Throwable failure) {
-        return failure == null ? rollbackWanted : method.attribute().rollbackOn(failure) || status.isRollbackOnly();
+        return failure == null
+                ? status.isLocalRollbackOnly()
+                : method.attribute().rollbackOn(failure) || status.isRollbackOnly() || isAborted();
+    }
+
+    /** PostgreSQL commits nothing after a failed statement, whose exception the method may have replaced by a checked one. */
+    private boolean isAborted() {
+        try (Statement statement = guard().target.createStatement()) {
+            return !statement.execute("SELECT 1");
+        } catch (SQLException e) {
+            return RowInTransaction.isAborted(e); // any other failure comes again at the commit
+        }
     }
 
     @Override
     public boolean write(StoredChild row) {
+        if (guard().wasRolledBack()) {
+            throw new BrokenTransactionException(row.name());
+        }
         return onConnection("write the row of the child", connection -> {
             usualMillis = connection.getNetworkTimeout();
             connection.setNetworkTimeout(
@@ -155,54 +194,89 @@ public final class TurnTransaction implements Transaction {
         return true;
     }
 
-    /** Spring commits, because Hibernate and the listeners of the application may still write then. */
     @Override
     public void commit(Steps ofTurn) {
+        steps = ofTurn;
+        stage = Stage.COMMITTING;
+        Runnable clearCaches = Libraries.MYBATIS ? WithMyBatis.clearingOfCaches() : () -> {};
         try {
-            steps = ofTurn;
-            TransactionSynchronizationManager.registerSynchronization(new Last());
-
             method.manager().spring().commit(status);
         } catch (RuntimeException e) {
-            if (!(e instanceof NotCommittedException) && (usualMillis == null || wasRefused(e))) {
-                afterwards.commitFailed(e);
-            }
-            throw e;
+            throw failedStep != null ? failedStep : e;
         } finally {
             rollBack();
-        }
-    }
-
-    /** Comes after the listeners of the application, and after JPA's flush. So it waits for no lock while it holds the row. */
-    private final class Last implements TransactionSynchronization {
-
-        @Override
-        public void beforeCommit(boolean readOnly) {
-            if (status.isRollbackOnly()) { // JPA would find that out only after the row is written
-                throw new UnexpectedRollbackException("The transaction of " + method.name()
-                        + " was marked as rollback-only, probably by an exception that the method has caught");
+            if (stage != Stage.COMMITTED) {
+                clearCaches.run();
             }
-            status.flush();
-            Objects.requireNonNull(steps).writeRow();
         }
     }
 
-    /** Comes before the listeners of the application. */
-    private final class First implements TransactionSynchronization {
-
-        @Override
-        public int getOrder() {
-            return Ordered.HIGHEST_PRECEDENCE;
+    /** Called after all synchronizations and listeners of Spring. */
+    static void commitBegins(TransactionExecution transaction) {
+        if (isOfTurn(transaction)) {
+            Objects.requireNonNull(CURRENT.get()).writeRowLast();
         }
+    }
 
-        @Override
-        public void afterCommit() {
+    /** So the turn saves what the last flush has left, and waits for no lock while it holds its row. */
+    private void writeRowLast() {
+        if (session != null) {
+            session.beforeCommit(this::writeRow);
+            return;
+        }
+        if (!(method.manager().spring() instanceof DataSourceTransactionManager) && !status.isRollbackOnly()) {
+            status.flush(); // another provider of JPA
+        }
+        writeRow();
+    }
+
+    private void writeRow() {
+        try {
+            if (status.isRollbackOnly()) {
+                throw new UnexpectedRollbackException("The transaction of " + method.name()
+                        + " was marked as rollback-only, probably by an exception that was caught");
+            }
+            Objects.requireNonNull(steps, "only the turn may commit its transaction")
+                    .writeRow();
+            guard().release();
+        } catch (RuntimeException e) {
+            failedStep = e;
+            throw e;
+        }
+    }
+
+    /** Throws nothing, because Hibernate must still update its caches. */
+    private void committed() {
+        if (stage != Stage.COMMITTING) {
+            return;
+        }
+        stage = Stage.COMMITTED;
+        try {
             onConnection("confirm the commit", connection -> {
                 rows.confirm(connection);
                 return true;
             });
             afterwards.decided(true);
             Objects.requireNonNull(steps).committed();
+        } catch (RuntimeException e) {
+            failedStep = e;
+        }
+    }
+
+    /** Comes before the listeners of the application. */
+    private final class First implements TransactionSynchronization, PriorityOrdered {
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            committed();
+            if (failedStep != null) {
+                throw failedStep;
+            }
         }
 
         @Override
@@ -211,13 +285,22 @@ public final class TurnTransaction implements Transaction {
             if (steps != null) {
                 steps.ended();
             }
-            Integer usual = usualMillis; // not each pool resets the limit
+            guard().release();
             try {
-                if (usual != null) {
-                    connection().setNetworkTimeout(Runnable::run, usual);
-                }
+                tidy(guard().target);
             } catch (SQLException | RuntimeException e) {
                 LOGGER.debug("The connection of a transaction is broken", e);
+            }
+        }
+
+        private void tidy(Connection connection) throws SQLException {
+            // After some exceptions of callbacks, Spring does not roll back, and its return to auto-commit would
+            // commit.
+            if (stage != Stage.COMMITTED && !connection.getAutoCommit()) {
+                connection.rollback();
+            }
+            if (usualMillis != null) { // not each pool resets the limit
+                connection.setNetworkTimeout(Runnable::run, usualMillis);
             }
         }
     }
@@ -226,13 +309,17 @@ public final class TurnTransaction implements Transaction {
     @Override
     public boolean meetsSetback(Throwable failure) {
         return SpringTransactions.causesOf(failure).stream()
-                .anyMatch(each -> (ofJob && SpringTransactions.isConflict(each))
-                        || (each instanceof SQLException sql && RowInTransaction.isReadOnly(sql)));
+                .anyMatch(each ->
+                        (ofJob && (SpringTransactions.isConflict(each) || SpringTransactions.isOfDatabase(each)))
+                                || (each instanceof SQLException sql && RowInTransaction.isReadOnly(sql)));
     }
 
-    /** Hibernate checks the versions of optimistic locks as its last step before it sends the commit. */
+    /** Another provider of JPA than Hibernate may check its optimistic locks after the row is written. */
     @Override
     public boolean wasRefused(Throwable failure) {
+        if (stage == Stage.COMMITTED) {
+            return false;
+        }
         return failure instanceof OptimisticLockingFailureException
                 || SpringTransactions.causesOf(failure).stream()
                         .anyMatch(each -> each instanceof SQLException sql && RowInTransaction.isRefusal(sql));
@@ -248,6 +335,7 @@ public final class TurnTransaction implements Transaction {
             LOGGER.debug("The rollback of {} has failed, so the server ends its transaction", method.name(), e);
         } finally {
             CURRENT.remove();
+            endOfWatch.run();
             afterwards.end();
         }
     }
@@ -267,20 +355,13 @@ public final class TurnTransaction implements Transaction {
 
     private boolean onConnection(String task, Sql sql) {
         try {
-            return sql.run(connection());
+            return sql.run(guard().target);
         } catch (SQLException e) {
-
             throw new UncategorizedSQLException(task + RowInTransaction.adviceOn(e), null, e);
         }
     }
 
-    private Connection connection() {
-        if (TransactionSynchronizationManager.getResource(method.manager().dataSource())
-                instanceof ConnectionHolder holder) {
-            return holder.getConnection();
-        }
-        throw new IllegalStateException(
-                "the transaction manager of " + method.name()
-                        + " does not share its JDBC connection. With JPA, set a JpaDialect that does, such as that of Hibernate");
+    private GuardedConnection guard() {
+        return Objects.requireNonNull(guard);
     }
 }

@@ -14,13 +14,14 @@ import org.springframework.core.InfrastructureProxy;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
- * Notices the writes that a {@code JdbcTemplate} makes outside a transaction, because only then does it ask its data source
+ * Notices the writes that a {@code JdbcTemplate} or MyBatis makes outside a transaction, because only then does it ask its data source
  * for a connection. For Spring's transactions, this is the same data source as its target.
  */
 final class WatchedDataSource extends DelegatingDataSource implements InfrastructureProxy {
 
-    private static final Pattern WRITES =
-            Pattern.compile("\\s*(INSERT|UPDATE|DELETE|MERGE|TRUNCATE)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern WRITES = Pattern.compile(
+            "(?>\\s++|/\\*.*?\\*/|--[^\\n]*+)*+(WITH\\b.*?[()]\\s*)?(INSERT|UPDATE|DELETE|MERGE|TRUNCATE)\\b",
+            Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private final BooleanSupplier watches;
     private final Runnable written;
@@ -43,12 +44,14 @@ final class WatchedDataSource extends DelegatingDataSource implements Infrastruc
         return watches.getAsBoolean() ? watched(Connection.class, super.getConnection()) : super.getConnection();
     }
 
+    static boolean writes(String sql) {
+        return WRITES.matcher(sql).lookingAt();
+    }
+
     private <T> T watched(Class<T> type, T target) {
         return type.cast(Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (arguments != null
-                            && arguments[0] instanceof String sql
-                            && WRITES.matcher(sql).lookingAt()) {
+                    if (arguments != null && arguments[0] instanceof String sql && writes(sql)) {
                         written.run();
                     }
                     Object result = invoke(method, target, arguments);
@@ -58,7 +61,7 @@ final class WatchedDataSource extends DelegatingDataSource implements Infrastruc
                 }));
     }
 
-    private static Object invoke(Method method, Object target, Object @Nullable [] arguments) throws Throwable {
+    static Object invoke(Method method, Object target, @Nullable Object @Nullable [] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -79,12 +80,22 @@ class TransactionalSetUpTest {
         public void pay() {}
     }
 
+    @Qualifier("other")
+    static class OfOtherDatabaseByClass extends Plain {
+        @Transactional
+        public void pay() {}
+    }
+
     static class OfMissingManager extends Plain {
         @Transactional("typo")
         public void pay() {}
     }
 
+    @Qualifier("names no manager")
     static class Allowed extends Plain {
+        @Transactional
+        public void order() {}
+
         @Transactional("second pool")
         public void pay() {}
 
@@ -115,7 +126,7 @@ class TransactionalSetUpTest {
         beans.registerSingleton("second pool", new JdbcTransactionManager(new DriverManagerDataSource(url)));
         beans.registerSingleton("other", new JdbcTransactionManager(new DriverManagerDataSource(database(false))));
         beans.registerSingleton("copy", new JdbcTransactionManager(new DriverManagerDataSource(database(true))));
-        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child", true));
+        return new TransactionalMethods(beans, new TransactionManagers(beans, own, "supervised_child"));
     }
 
     private static String database(boolean withTable) {
@@ -136,6 +147,7 @@ class TransactionalSetUpTest {
                 arguments(Listener.class, "broker"),
                 arguments(OfOtherDatabase.class, "another DataSource"),
                 arguments(OfCopiedDatabase.class, "another DataSource"),
+                arguments(OfOtherDatabaseByClass.class, "another DataSource"),
                 arguments(OfMissingManager.class, "typo"));
     }
 

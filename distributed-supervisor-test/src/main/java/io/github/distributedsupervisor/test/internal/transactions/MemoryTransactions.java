@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.spi.StoredChild;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,16 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
                 CURRENT.set(begun);
                 return begun;
             }
+
+            @Override
+            public @Nullable Object call(Child child, Code withAdvice, Transactions.Scope scope) throws Throwable {
+                return found.call(child, withAdvice, scope);
+            }
+
+            @Override
+            public AtomicBoolean changesResultLater() {
+                return found.changesResultLater();
+            }
         };
     }
 
@@ -78,6 +89,11 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
     @Override
     public Runnable watch(String child, Class<?> type, @Nullable Method method) {
         return application.watch(child, type, method);
+    }
+
+    @Override
+    public Runnable readLatest(String child) {
+        return application.readLatest(child);
     }
 
     private static final class WithRow extends ForwardingTransaction {

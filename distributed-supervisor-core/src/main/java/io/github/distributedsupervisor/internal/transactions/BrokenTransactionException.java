@@ -1,0 +1,16 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import java.io.Serial;
+
+/** The application has ended the transaction of a turn by itself. A part of its SQL may have committed, so a retry is not safe. */
+public final class BrokenTransactionException extends IllegalStateException {
+
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    public BrokenTransactionException(String child) {
+        super("child '" + child + "' has saved nothing, because its code has committed or rolled back the connection in"
+                + " the middle of its transaction. Leave that to Spring: use the DSLContext bean instead of"
+                + " DSL.using(connection).transaction(...), and a savepoint or Propagation.NESTED to roll back a part");
+    }
+}

@@ -1,0 +1,74 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The connection of a turn as the application gets it from Spring. Code that manages transactions by itself could commit SQL
+ * without the state. So a commit waits for that of the turn, and a rollback is noted.
+ */
+final class GuardedConnection implements InvocationHandler {
+
+    /** The holder itself must stay, because the transaction manager keeps its marks there. */
+    private static final Method SET_CONNECTION = Objects.requireNonNull(
+            ReflectionUtils.findMethod(ConnectionHolder.class, "setConnection", Connection.class));
+
+    static {
+        ReflectionUtils.makeAccessible(SET_CONNECTION);
+    }
+
+    final Connection target;
+    private final ConnectionHolder holder;
+    private State state = State.GUARDED;
+
+    private enum State {
+        GUARDED,
+        ROLLED_BACK,
+        RELEASED
+    }
+
+    GuardedConnection(ConnectionHolder holder) {
+        this.holder = holder;
+        this.target = holder.getConnection();
+        Class<?>[] types = {ConnectionProxy.class};
+        ReflectionUtils.invokeMethod(
+                SET_CONNECTION, holder, Proxy.newProxyInstance(ConnectionProxy.class.getClassLoader(), types, this));
+    }
+
+    boolean wasRolledBack() {
+        return state == State.ROLLED_BACK;
+    }
+
+    /** Gives the connection back to the transaction manager. */
+    void release() {
+        state = State.RELEASED;
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target);
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
+            throws Throwable {
+        String name = method.getName();
+        if (name.equals("getTargetConnection")) {
+            return target;
+        }
+        if (name.equals("equals") && arguments != null) {
+            return proxy == arguments[0];
+        }
+        if (state != State.RELEASED && (name.equals("commit") || name.equals("setAutoCommit"))) {
+            return null;
+        }
+        if (state == State.GUARDED && name.equals("rollback") && arguments == null) {
+            state = State.ROLLED_BACK;
+        }
+        return WatchedDataSource.invoke(method, target, arguments);
+    }
+}

@@ -1,0 +1,44 @@
+package io.github.distributedsupervisor.boot.internal.transactions;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Tells the library when a transaction manager of the application has begun a transaction, or is about to commit one. */
+public record ManagerListener(ConfigurableTransactionManager manager) implements TransactionExecutionListener {
+
+    /** Called at the start, before anything can be sent. */
+    public static void addToAll(BeanFactory beanFactory) {
+        beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(ManagerListener::addTo);
+    }
+
+    /** Puts it behind all other listeners, which may still run SQL. Other threads may be reading the old list. */
+    static void addTo(ConfigurableTransactionManager manager) {
+        List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
+        if (all.isEmpty() || !(all.get(all.size() - 1) instanceof ManagerListener)) {
+            all.removeIf(ManagerListener.class::isInstance);
+            all.add(new ManagerListener(manager));
+            manager.setTransactionExecutionListeners(all);
+        }
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        if (failure == null && transaction.isNewTransaction()) {
+            LatestReads.begun(manager, transaction);
+        }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
+            SendingTransaction.commitBegins(manager);
+            TurnTransaction.commitBegins(transaction);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.github.distributedsupervisor.compatibility.plainspring;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Plain Spring is the oracle for transactional children and durable messages. Runs on H2, or with {@code .ci/postgresql}. */
+@DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
+class PlainSpringIT {
+
+    private static Office running;
+
+    @BeforeAll
+    static void start() {
+        running = new Office(new Database(), context -> {});
+    }
+
+    @AfterAll
+    static void stop() {
+        running.close();
+    }
+
+    @Nested
+    class WithJdbc extends BeanAndChildContract {
+        WithJdbc() {
+            super(running, Office.JDBC);
+        }
+    }
+
+    @Nested
+    class WithJpa extends BeanAndChildContract {
+        WithJpa() {
+            super(running, Office.JPA);
+        }
+    }
+
+    @Nested
+    class WithAdvice extends AdviceCases {
+        WithAdvice() {
+            super(running);
+        }
+    }
+
+    @Nested
+    class WithLibraries extends LibraryCases {
+        WithLibraries() {
+            super(running);
+        }
+    }
+
+    @Nested
+    @EnabledIfSystemProperty(named = Database.POSTGRESQL, matches = ".+")
+    class OnPostgres extends PostgresCases {
+        OnPostgres() {
+            super(running);
+        }
+    }
+}
