@@ -122,7 +122,7 @@ class ArchitectureTest {
                         "com.hazelcast..",
                         "org.apache.fory..",
                         "org.jspecify.annotations",
-                        "org.slf4j",
+                        "org.slf4j..",
                         ROOT + ".."))),
         FUTURES_GO_ON_WHERE_THEY_ARE_TOLD(noClasses().should().callMethodWhere(continuesOnADefaultExecutor())),
         WHATEVER_WAITS_IS_IN_THE_LIST(noClasses()
@@ -180,6 +180,19 @@ class ArchitectureTest {
     @EnumSource
     void ruleDetectsViolation(Rule rule) {
         assertThat(rule.archRule.evaluate(VIOLATIONS).hasViolation()).isTrue();
+    }
+
+    /** All other classes use {@code LogText.logger}, which escapes what they log. */
+    @Test
+    void onlyLogTextHasAPlainLogger() {
+        List<String> pending = List.of("MessageHandling", "TransactionalCommits");
+
+        assertThat(CORE.stream()
+                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .filter(call -> call.getTargetOwner().getSimpleName().matches("LoggerFactory|LogFactory"))
+                        .map(call -> call.getOriginOwner().getSimpleName()))
+                .hasSameElementsAs(
+                        Stream.concat(Stream.of("LogText"), pending.stream()).toList());
     }
 
     /** Also fails for a class that is listed already. */

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -70,6 +71,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAPackage(ROOT + ".internal..")
                         .and(resideOutsideOfPackage(ROOT + ".internal.group"))
                         .and(resideOutsideOfPackage(ROOT + ".internal.transactions"))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(LogText.class)))
                         .and(DescribedPredicate.describe(
                                 "are no interfaces of the stores",
                                 type -> !STORE_TYPES.contains(outermost(type).getSimpleName()))))
@@ -97,6 +99,20 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("org.springframework.boot.actuate..")
                 .check(STARTER);
+    }
+
+    /** All other classes use {@code LogText.logger}, which escapes what they log. */
+    @Test
+    void onlyTheStartSummaryHasAPlainLogger() {
+        List<String> pending =
+                List.of("AfterTransaction", "ChildProxy", "OutsideSql", "TransactionManagers", "TurnTransaction");
+
+        assertThat(STARTER.stream()
+                        .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                        .filter(call -> call.getTargetOwner().getSimpleName().matches("LoggerFactory|LogFactory"))
+                        .map(call -> call.getOriginOwner().getSimpleName()))
+                .hasSameElementsAs(Stream.concat(Stream.of("StartSummary"), pending.stream())
+                        .toList());
     }
 
     @Test

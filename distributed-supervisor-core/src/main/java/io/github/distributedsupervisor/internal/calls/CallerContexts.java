@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries the values of the {@link ContextPropagator}s in the headers of a message. They are encoded also for a child
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CallerContexts {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CallerContexts.class);
+    private static final Logger LOG = LogText.logger(CallerContexts.class);
     static final String HEADER = "context:";
 
     private final List<ContextPropagator> propagators;
@@ -145,7 +144,7 @@ public final class CallerContexts {
             try {
                 resets.get(i).run();
             } catch (RuntimeException e) {
-                LOG.warn("the context of a sender could not be removed from the thread of a child", LogText.of(e));
+                LOG.warn("the context of a sender could not be removed from the thread of a child", e);
             }
         }
     }

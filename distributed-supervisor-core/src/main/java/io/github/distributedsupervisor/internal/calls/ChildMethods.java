@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.support.LaterAnswers;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.LaterAnswer;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
@@ -18,7 +19,6 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds and calls the methods of a child that callers may use: those of the interfaces that its class implements,
@@ -68,7 +68,7 @@ public final class ChildMethods {
                 if (declared != null
                         && method.getDeclaringClass() == each
                         && !declared.isAnnotationPresent(Cancellable.class)) {
-                    LoggerFactory.getLogger(ChildMethods.class)
+                    LogText.logger(ChildMethods.class)
                             .warn("@Cancellable has no effect on {}; put it on {}", method, declared);
                 }
             }

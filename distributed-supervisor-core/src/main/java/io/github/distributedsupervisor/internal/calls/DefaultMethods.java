@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.internal.support.ClassFile;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the default methods of a child that pass a caller's key on to a method with a request key. A default method runs
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DefaultMethods {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DefaultMethods.class);
+    private static final Logger LOG = LogText.logger(DefaultMethods.class);
 
     private static final ClassValue<Map<String, HiddenKey>> CACHE = new ClassValue<>() {
         @Override

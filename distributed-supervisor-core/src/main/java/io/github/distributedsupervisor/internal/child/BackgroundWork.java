@@ -14,7 +14,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What one instance does between its messages: it serves streams and consumes publishers. The steps of this work take
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackgroundWork {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundWork.class);
+    private static final Logger LOG = LogText.logger(BackgroundWork.class);
     private static final Unsaved NOBODY = () -> failure -> {};
 
     private final ChildObject child;
@@ -125,7 +124,7 @@ public final class BackgroundWork {
             activity.cancelSource();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            LOG.warn("child '{}' failed to cancel a source", child.name, LogText.of(e));
+            LOG.warn("child '{}' failed to cancel a source", child.name, e);
         }
     }
 

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts the parts of one instance together, and starts and stops the user's {@link Child} object. {@link ChildProcess}
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildInstance {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildInstance.class);
+    private static final Logger LOG = LogText.logger(ChildInstance.class);
 
     private static final Method ON_START = ChildMethods.ofChild("onStart", ChildContext.class);
 

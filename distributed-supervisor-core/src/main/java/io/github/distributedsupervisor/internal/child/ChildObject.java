@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The user's {@link Child} object, and what its class says about it. Used on the child's thread only, except where noted. */
 final class ChildObject {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildObject.class);
+    private static final Logger LOG = LogText.logger(ChildObject.class);
 
     final String name;
     final InstanceMaker maker;
@@ -103,7 +102,7 @@ final class ChildObject {
                 Objects.requireNonNull(maker.factory()).stopping(stopping);
             } catch (Throwable e) {
                 ending.reportIfFatal(e);
-                LOG.warn("the factory of child '{}' failed to prepare its stop", name, LogText.of(e));
+                LOG.warn("the factory of child '{}' failed to prepare its stop", name, e);
             }
         }
     }
@@ -119,7 +118,7 @@ final class ChildObject {
             child.onStop(reason);
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            LOG.warn("onStop of child '{}' failed", name, LogText.of(e));
+            LOG.warn("onStop of child '{}' failed", name, e);
         } finally {
             leaveContext.run();
             current.leave();
@@ -134,7 +133,7 @@ final class ChildObject {
                 maker.dispose(disposed);
             } catch (Throwable e) {
                 ending.reportIfFatal(e);
-                LOG.warn("disposing of child '{}' failed", name, LogText.of(e));
+                LOG.warn("disposing of child '{}' failed", name, e);
             }
         }
     }

@@ -3,16 +3,16 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Whether and why one instance ends: by a crash, or because the child has asked for it. Any thread. */
 final class Ending {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Ending.class);
+    private static final Logger LOG = LogText.logger(Ending.class);
 
     private final String name;
     private final Consumer<VirtualMachineError> fatal;

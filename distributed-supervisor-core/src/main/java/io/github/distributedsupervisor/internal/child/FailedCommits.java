@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets the state of a child follow the transactions of its methods. A commit fails after the method has changed the state,
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FailedCommits {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FailedCommits.class);
+    private static final Logger LOG = LogText.logger(FailedCommits.class);
 
     private final ChildObject child;
     private final Ending ending;
@@ -82,7 +81,7 @@ final class FailedCommits {
         try {
             return target instanceof Stateful ? state.collect() : null;
         } catch (RuntimeException e) {
-            LOG.debug("could not copy the state of child '{}' before a transaction", name(), LogText.of(e));
+            LOG.debug("could not copy the state of child '{}' before a transaction", name(), e);
             return null;
         }
     }
@@ -138,7 +137,7 @@ final class FailedCommits {
                 "a commit of child '{}' has failed with {}. Unless the child crashes, the changes of its state and a"
                         + " termination stay in effect, although the database has not taken its part. {}",
                 name(),
-                LogText.of(FailureText.summaryOf(failure)),
+                FailureText.summaryOf(failure),
                 advice);
         warned = failure;
     }

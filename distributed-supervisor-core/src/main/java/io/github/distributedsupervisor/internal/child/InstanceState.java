@@ -13,12 +13,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Restores and captures the state of one instance, together with its receipts. Used on the child's thread only. */
 final class InstanceState {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InstanceState.class);
+    private static final Logger LOG = LogText.logger(InstanceState.class);
 
     private final ChildObject child;
     private final Ending ending;
@@ -77,7 +76,7 @@ final class InstanceState {
             keep.accept(Objects.requireNonNull(collect().savedState()));
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            LOG.debug("could not capture the state of child '{}' ahead of its stop", name, LogText.of(e));
+            LOG.debug("could not capture the state of child '{}' ahead of its stop", name, e);
         }
     }
 
@@ -90,7 +89,7 @@ final class InstanceState {
             LOG.error(
                     "the state of child '{}' and others of its type cannot be saved, and will be lost when they move: {}",
                     name,
-                    LogText.of(why));
+                    why);
             owner.stateNotCaptured(why);
         }
     }
@@ -130,7 +129,7 @@ final class InstanceState {
         }
         String why = FailureText.summaryOf(newestFailed) + "; it continues from its last state of version "
                 + CapturedState.versionOf(before);
-        LOG.warn("child '{}' cannot read its newest state: {}", name, LogText.of(why));
+        LOG.warn("child '{}' cannot read its newest state: {}", name, why);
         owner.stateUnreadable(why);
     }
 
@@ -157,10 +156,7 @@ final class InstanceState {
             return collect().savedState();
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            LOG.warn(
-                    "could not capture the state of child '{}'; it continues from its last checkpoint",
-                    name,
-                    LogText.of(e));
+            LOG.warn("could not capture the state of child '{}'; it continues from its last checkpoint", name, e);
             owner.stateNotCaptured(FailureText.summaryOf(e));
             return null;
         }

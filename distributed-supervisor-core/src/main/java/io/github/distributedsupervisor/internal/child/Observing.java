@@ -13,12 +13,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Calls the user's {@link MessageObserver}. Its exceptions are logged and do not affect the message. */
 public final class Observing {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Observing.class);
+    private static final Logger LOG = LogText.logger(Observing.class);
 
     private final String supervisor;
     private final MessageObserver observer;
@@ -62,7 +61,7 @@ public final class Observing {
         try {
             return action.get();
         } catch (RuntimeException e) {
-            LOG.warn("the message observer failed", LogText.of(e));
+            LOG.warn("the message observer failed", e);
             return null;
         }
     }

@@ -9,12 +9,11 @@ import java.lang.reflect.Method;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes the work for the runs of schedules and reminders. Used on the child's thread only. */
 final class RunHandling {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RunHandling.class);
+    private static final Logger LOG = LogText.logger(RunHandling.class);
 
     private static final Method ON_SCHEDULE = ChildMethods.ofChild("onSchedule", Due.class);
 
@@ -112,7 +111,7 @@ final class RunHandling {
                         "child '{}' threw an exception in its schedule or reminder '{}'",
                         parts.name(),
                         due.name(),
-                        LogText.of(failure));
+                        failure);
                 // the summary is short enough for the record
                 reminders.runEnded(
                         end(FailureText.failureOf(failure, 0, firedAt).summary()));

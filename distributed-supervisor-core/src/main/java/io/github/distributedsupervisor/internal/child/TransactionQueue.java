@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -7,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets a transactional child wait without a thread: for its earlier saves, and then for its share of the connections.
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionQueue {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionQueue.class);
+    private static final Logger LOG = LogText.logger(TransactionQueue.class);
     private static final long PAUSE_MILLIS = 500;
     private static final long FINISH_MILLIS = 2_000;
 

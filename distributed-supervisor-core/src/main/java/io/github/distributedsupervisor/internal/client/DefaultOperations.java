@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
@@ -61,12 +62,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers operators: sends requests to the nodes and combines their replies. Runs on the thread of the caller. */
 final class DefaultOperations implements SupervisorOperations {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DefaultOperations.class);
+    private static final Logger LOG = LogText.logger(DefaultOperations.class);
 
     private static final long ANSWER_MILLIS = 2_000;
     private static final long LATE_MILLIS = 500;

@@ -8,17 +8,17 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Adds the sleeping children that only the database has to what the nodes list. Blocks. */
 record TablePages(RecordLookup records) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TablePages.class);
+    private static final Logger LOG = LogText.logger(TablePages.class);
 
     /** Stands among the names of the nodes that did not answer. */
     private static final String DATABASE = "the database";

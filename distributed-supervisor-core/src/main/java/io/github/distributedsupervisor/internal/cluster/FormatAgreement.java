@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this node writes values in the newest format. It does once all members have said that they read it,
@@ -37,7 +36,7 @@ final class FormatAgreement {
 
     private static final String ENTITIES_LINE = ENTITIES + "=in use (versions before 0.3 cannot join this cluster)\n";
 
-    private static final Logger LOG = LoggerFactory.getLogger(FormatAgreement.class);
+    private static final Logger LOG = LogText.logger(FormatAgreement.class);
     private static final String LINE =
             SETTING + "=" + Announcement.FORMAT + " (the cluster is upgraded, and earlier versions cannot join it)\n";
 
@@ -71,7 +70,7 @@ final class FormatAgreement {
             LOG.error(
                     "node '{}' has an earlier version, and cannot read what this cluster has written in format {}."
                             + " Children that are placed on it do not start; stop it or upgrade it",
-                    LogText.of(other.name()),
+                    other.name(),
                     Announcement.FORMAT);
         }
     }

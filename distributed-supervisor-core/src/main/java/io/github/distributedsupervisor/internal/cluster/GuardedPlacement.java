@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.cluster;
 import io.github.distributedsupervisor.internal.decisions.LeastLoadedPlacement;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -13,7 +14,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls the user's placement strategy on a separate thread, and waits only for a limited time. While the strategy fails
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GuardedPlacement implements PlacementStrategy {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuardedPlacement.class);
+    private static final Logger LOG = LogText.logger(GuardedPlacement.class);
     private static final long PATIENCE_MILLIS = 500;
 
     private final PlacementStrategy strategy;

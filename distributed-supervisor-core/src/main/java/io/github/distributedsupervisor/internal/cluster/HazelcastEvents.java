@@ -9,12 +9,12 @@ import com.hazelcast.partition.MigrationState;
 import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Listens to events of Hazelcast. They only start the next comparison of records and members earlier. When a member has
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HazelcastEvents implements MembershipListener, MigrationListener, PartitionLostListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HazelcastEvents.class);
+    private static final Logger LOG = LogText.logger(HazelcastEvents.class);
     private static final long REPAIR_STEP_MILLIS = 100;
     private static final int REPAIR_STEPS = 50;
     /** Hazelcast sends one event for each lost partition. The events of this time are logged together. */

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Renews the lease of this node several times per lease, in the way of its {@link LeasePolicy}. The lease ends when
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaseKeeper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+    private static final Logger LOG = LogText.logger(LeaseKeeper.class);
     public static final int ROUNDS_PER_LEASE = 4;
     private static final long EAGER_MILLIS = 50;
 

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.Transport;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
@@ -31,7 +32,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows which nodes run this supervisor, and in which state they are. Each node announces its changes to all members,
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 public class NodeDirectory {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
+    private static final Logger LOG = LogText.logger(NodeDirectory.class);
 
     private final HazelcastInstance hazelcast;
     private final PartitionTable partitions;

@@ -8,14 +8,13 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs changed values and passes them on, each cause at most once in ten minutes. Any thread. */
 final class ChangeWarnings implements BiConsumer<String, String> {
 
     static final long REPEAT_MILLIS = 600_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeWarnings.class);
+    private static final Logger LOG = LogText.logger(ChangeWarnings.class);
 
     /** The causes contain names from the network, so their number is limited. */
     private static final int MOST_CAUSES = 1_000;
@@ -38,7 +37,7 @@ final class ChangeWarnings implements BiConsumer<String, String> {
             LOG.warn(
                     "a value does not arrive as it was written: {}. Such a value is refused with"
                             + " distributed-supervisor.defaults=v0.3 or strict-values=true",
-                    LogText.of(text));
+                    text);
             listener.accept(type, text);
         }
     }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -10,12 +11,11 @@ import java.util.stream.Stream;
 import org.apache.fory.resolver.TypeResolver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds today's class for a name or a {@link Shape} in the bytes. Only allowed classes are loaded. Any thread. */
 final class Classes {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Classes.class);
+    private static final Logger LOG = LogText.logger(Classes.class);
     /** Limits the cache, because its keys come from the network. */
     private static final int MANY = 10_000;
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the values of the fields that a class has gained. Java runs initializers only in constructors, so one is called
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InitialValues {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InitialValues.class);
+    private static final Logger LOG = LogText.logger(InitialValues.class);
 
     /** An object that a call has made, and the number of saved values that it has. */
     private record Made(ConstructorCall call, Map<Member, @Nullable Object> arguments, Object object, int matches) {}

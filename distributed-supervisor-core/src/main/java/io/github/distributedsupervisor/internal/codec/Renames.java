@@ -19,7 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The renames of all files {@link #FILE} on the class path. A line is {@code old.Name=new.Name} for a class or a package.
@@ -29,7 +28,7 @@ final class Renames {
 
     static final String FILE = "META-INF/distributed-supervisor/renamed-classes.properties";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Renames.class);
+    private static final Logger LOG = LogText.logger(Renames.class);
     private static final String WORD = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
     private static final String NAME = WORD + "(\\." + WORD + ")*";
     private static final Pattern LINE = Pattern.compile(NAME + "(=" + NAME + "|#" + WORD + "=(" + WORD + ")?)");
@@ -94,7 +93,7 @@ final class Renames {
         } else {
             LOG.warn(
                     "the line '{}' of {} is ignored; write each rename on a line of its own, as com.shop.Old=com.shop.New",
-                    LogText.of(key + "=" + value),
+                    key + "=" + value,
                     file);
         }
     }

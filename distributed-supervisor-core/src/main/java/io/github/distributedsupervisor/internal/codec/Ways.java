@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.codec;
 
 import io.github.distributedsupervisor.SavedObject;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
@@ -9,7 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides how the objects of each class are written, or that they are refused. Any thread. */
 final class Ways {
@@ -25,7 +25,7 @@ final class Ways {
 
     static final byte BY_FORY = 0;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Ways.class);
+    private static final Logger LOG = LogText.logger(Ways.class);
 
     private final AllowedTypes allowed;
     private final Renames renames;

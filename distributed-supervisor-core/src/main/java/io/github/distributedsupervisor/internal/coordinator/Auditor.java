@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the children that this node coordinates run where their records say, a sweep after their partition was
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Auditor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Auditor.class);
+    private static final Logger LOG = LogText.logger(Auditor.class);
     private static final long ANSWER_MILLIS = 5_000;
 
     private final NodeContext context;

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditReques
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query.Listing;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
@@ -30,7 +31,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers questions about the children of this node. Uses separate threads, so that the questions do not delay other
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChildQueries {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildQueries.class);
+    private static final Logger LOG = LogText.logger(ChildQueries.class);
     private static final String SIZE = "size";
     private static final String CAPACITY = "capacity";
     private static final String OLDEST_MILLIS = "oldest-millis";

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes requests to the control thread. While that thread hangs, answers them with RETRY, so that the callers read the
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OpenRequests {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OpenRequests.class);
+    private static final Logger LOG = LogText.logger(OpenRequests.class);
 
     /** How long the first answer of a batch waits for the others. */
     private static final long BATCH_MILLIS = 100;

@@ -5,12 +5,12 @@ import io.github.distributedsupervisor.internal.host.ChildEvents;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.RecordClaims;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves which children may have killed their nodes, and puts poison children into quarantine.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public record PoisonRecords(RecordClaims records, ChildEvents events, UnaryOperator<String> nameOf, Time time) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PoisonRecords.class);
+    private static final Logger LOG = LogText.logger(PoisonRecords.class);
     /** The type of failures that are due to the loss of a node. */
     static final String NODE_LOST = "node lost";
 

@@ -21,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Works through the {@link WorkQueue}, one {@link Pass} at a time. Events add names and partitions to it. A timer, the
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReconcileLoop {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
+    private static final Logger LOG = LogText.logger(ReconcileLoop.class);
 
     /** Longer than the time that a store has to save a new child before its start fails. */
     private static final long OVERDUE_STORED_MILLIS = 15_000;
@@ -343,9 +342,7 @@ public final class ReconcileLoop {
             action.run();
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.warn(
-                        "cannot compare the records with the cluster, and will try again: {}",
-                        LogText.of(LogText.explain(e)));
+                LOG.warn("cannot compare the records with the cluster, and will try again: {}", LogText.explain(e));
                 LOG.debug("cannot compare the records with the cluster", e);
                 againAfter(RETRY_MILLIS);
             }

@@ -13,10 +13,10 @@ import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildReques
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.MembershipRequest;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.Receiver;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Receives the messages and requests of other nodes, and passes each request to the handler of its family. */
 public record RequestHandler(
@@ -30,7 +30,7 @@ public record RequestHandler(
         Checks checks)
         implements Receiver {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
+    private static final Logger LOG = LogText.logger(RequestHandler.class);
 
     @Override
     public void deliver(Envelope envelope, Consumer<Reply> replyTo) {

@@ -19,7 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows for which partitions the map has all records of the store, and has the others restored.
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RestoredPartitions {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RestoredPartitions.class);
+    private static final Logger LOG = LogText.logger(RestoredPartitions.class);
 
     private static final long MEND_MILLIS = 500;
 
@@ -238,7 +237,7 @@ public final class RestoredPartitions {
             Thread.currentThread().interrupt();
         } catch (Throwable e) { // an error too, because the attempt must be repeated
             if (finished(Set.of(), e)) {
-                LOG.warn("the children in the store cannot be restored yet: {}", LogText.of(LogText.explain(e)));
+                LOG.warn("the children in the store cannot be restored yet: {}", LogText.explain(e));
             }
             LOG.debug("the children in the store cannot be restored yet", e);
         } finally {

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.AuditRequest;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,12 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Asks all nodes before the children of lost nodes are claimed, and answers this question for other nodes. */
 final class Takeover {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+    private static final Logger LOG = LogText.logger(Takeover.class);
     private static final long ANSWER_MILLIS = 10_000;
     private static final long RETRY_MILLIS = 100;
     private static final long TOO_FEW_MILLIS = 500;

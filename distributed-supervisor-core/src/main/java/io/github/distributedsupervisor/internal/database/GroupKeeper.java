@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.LoneOutage;
 import io.github.distributedsupervisor.internal.group.Standing;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Objects;
 import java.util.Set;
@@ -21,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Talks to the database, four times per lease and after each change. A listed node beats and proposes lists; a standby
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // each task handles its own failures
 final class GroupKeeper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GroupKeeper.class);
+    private static final Logger LOG = LogText.logger(GroupKeeper.class);
 
     final long periodMillis;
     final RecordCheck records;

@@ -21,7 +21,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps outdated records out of the decisions of this node. Compares all records with the store whenever {@link
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordCheck {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RecordCheck.class);
+    private static final Logger LOG = LogText.logger(RecordCheck.class);
 
     /** For a standby; much shorter than the life of a tombstone. */
     private static final Duration OLDEST = Duration.ofMinutes(10);

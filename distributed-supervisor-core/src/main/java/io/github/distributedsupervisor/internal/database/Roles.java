@@ -13,12 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells operators what this node does and why: as a {@link NodeRole}, in the log, and to listeners. Any thread. */
 final class Roles {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Roles.class);
+    private static final Logger LOG = LogText.logger(Roles.class);
     private static final long REMINDER_MILLIS = 300_000;
 
     /** Completes when a new node is active, or knows that it will not be soon. */

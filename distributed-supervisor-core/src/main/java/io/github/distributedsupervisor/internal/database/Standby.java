@@ -6,15 +6,15 @@ import io.github.distributedsupervisor.internal.group.GroupStore;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.StandbyWatch;
 import io.github.distributedsupervisor.internal.group.Standing;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Watches the list while it does not name this node, and takes it when it is abandoned. On the thread of the keeper. */
 final class Standby {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
+    private static final Logger LOG = LogText.logger(Standby.class);
 
     private final GroupKeeper keeper;
     private final LeasePolicy.Parts parts;

@@ -37,7 +37,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets children follow the declarations and templates, or reports that they differ. A node watches the children that
@@ -50,7 +49,7 @@ public final class DeclarationWatch {
     /** How many differences an operator gets. */
     public static final int MOST_LISTED = 200;
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeclarationWatch.class);
+    private static final Logger LOG = LogText.logger(DeclarationWatch.class);
     private static final int AT_ONCE = 32;
     private static final int MOST_WATCHED = 5_000;
     private static final long READ_MILLIS = 5_000;
@@ -313,7 +312,7 @@ public final class DeclarationWatch {
             LOG.info(
                     "child '{}' is updated to its declaration, because {}",
                     before.name(),
-                    LogText.of(String.join("; ", differences)));
+                    String.join("; ", differences));
         }
     }
 

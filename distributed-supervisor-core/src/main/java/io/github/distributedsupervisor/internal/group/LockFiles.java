@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.group;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -19,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Each node locks a file that is named after its id, and the operating system frees the lock when the process ends. So
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LockFiles implements Successors {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LockFiles.class);
+    private static final Logger LOG = LogText.logger(LockFiles.class);
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.lock");
     private static final Duration KEPT = Duration.ofDays(35);
 

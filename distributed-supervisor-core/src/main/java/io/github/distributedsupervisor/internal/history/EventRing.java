@@ -4,6 +4,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.ringbuffer.OverflowPolicy;
 import com.hazelcast.ringbuffer.ReadResultSet;
 import com.hazelcast.ringbuffer.Ringbuffer;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.HistoryEvent;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the latest events in a Hazelcast ringbuffer that all nodes share. New events of this node wait here until they
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EventRing {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EventRing.class);
+    private static final Logger LOG = LogText.logger(EventRing.class);
 
     /** The largest number of events that Hazelcast reads or writes at once. */
     static final int BATCH = 1_000;

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a ring once a second and passes new events to a listener. It compares whole events and not their positions in
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LatestEvents implements Runnable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LatestEvents.class);
+    private static final Logger LOG = LogText.logger(LatestEvents.class);
 
     private static final long PAUSE_MILLIS = 1_000;
 
@@ -55,7 +54,7 @@ final class LatestEvents implements Runnable {
         try {
             listener.accept(event);
         } catch (RuntimeException | LinkageError | AssertionError e) {
-            LOG.warn("a listener failed to handle {}", LogText.of(event.toString()), e);
+            LOG.warn("a listener failed to handle {}", event.toString(), e);
         }
     }
 }

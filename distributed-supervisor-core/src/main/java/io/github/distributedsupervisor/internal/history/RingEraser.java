@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.history;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Erases the events that a {@link PurgeMark} hides. A ringbuffer can only drop its oldest items, so the whole ring is written
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RingEraser {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RingEraser.class);
+    private static final Logger LOG = LogText.logger(RingEraser.class);
     /** Longer than the time for which other nodes keep their new events. */
     private static final long PAUSE_MILLIS = 2_000;
     /** The first pass after a purge may have been planned before it, and may come too early for those events. */

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts and reports the children of this node that ignored their interruption when they were stopped. Their threads
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AbandonedChildren {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AbandonedChildren.class);
+    private static final Logger LOG = LogText.logger(AbandonedChildren.class);
 
     private final ChildEvents events;
     private final LongAdder count = new LongAdder();

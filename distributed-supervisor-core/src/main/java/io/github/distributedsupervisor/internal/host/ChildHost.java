@@ -41,7 +41,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The entrance to the children of this node. It admits children and delivers their messages. It passes the events of
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 public class ChildHost implements ProcessOwner {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildHost.class);
+    private static final Logger LOG = LogText.logger(ChildHost.class);
 
     public final ChildEvents events;
 
@@ -339,9 +338,9 @@ public class ChildHost implements ProcessOwner {
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = children.of(process);
         if (process.crash() == Crash.ROLLED_BACK) {
-            LOG.debug("child '{}' continues from its last commit", process.name(), LogText.of(thrown));
+            LOG.debug("child '{}' continues from its last commit", process.name(), thrown);
         } else if (child != null && !child.leaving() && process.crash() != Crash.SETBACK) {
-            LOG.warn("child '{}' crashed{}", child.name, process.crash().advice(thrown), LogText.of(thrown));
+            LOG.warn("child '{}' crashed{}", child.name, process.crash().advice(thrown), thrown);
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
     }

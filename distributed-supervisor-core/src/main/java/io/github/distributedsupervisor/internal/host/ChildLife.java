@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The life of a child on this node, from top to bottom: it starts, it restarts after an end of its own, and it leaves.
@@ -55,7 +54,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildLife {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildLife.class);
+    private static final Logger LOG = LogText.logger(ChildLife.class);
 
     /** For a departure for which nobody waits. */
     static final Consumer<NodeReply> NO_REPLY = reply -> {};
@@ -222,7 +221,7 @@ final class ChildLife {
         }
         Reply.Failed answer = child.process().answerOfStart();
         if (thrown instanceof ChildDeclinedException) {
-            LOG.info("child '{}' declined to start: {}", child.name, LogText.of(failure.message()));
+            LOG.info("child '{}' declined to start: {}", child.name, failure.message());
             remove(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
         } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {
             removeUnwanted(child, failure, answer);

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -33,7 +34,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Owns the record of one child on this node, and writes its changes one after the other, each on the result of the last.
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChildWriter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ChildWriter.class);
+    private static final Logger LOG = LogText.logger(ChildWriter.class);
 
     /**
      * What the writers of a node share.

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec.PastRun;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.ControlThread;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Instant;
@@ -24,7 +25,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the runs of schedules and reminders on this node when they are due. The child saves the end of each run.
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DueRuns {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DueRuns.class);
+    private static final Logger LOG = LogText.logger(DueRuns.class);
     /** A child stays awake when a run is due within this number of sweeps: its coordinator might wake it too late. */
     private static final int SWEEPS_AWAKE = 4;
     /** The delay before an interrupted run is repeated, if the child did not stop. */

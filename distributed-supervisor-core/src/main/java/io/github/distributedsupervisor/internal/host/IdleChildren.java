@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.records.RecordSaves;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the children that are to sleep. If sleeping children take no memory, those that have been idle longest also make room
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class IdleChildren {
 
-    private static final Logger LOG = LoggerFactory.getLogger(IdleChildren.class);
+    private static final Logger LOG = LogText.logger(IdleChildren.class);
 
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 3;
 

@@ -4,14 +4,14 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LogText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells the log and the listeners that a child has stopped without its state, and which setting prevents that. */
 record LostStates(ChildEvents events) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LostStates.class);
+    private static final Logger LOG = LogText.logger(LostStates.class);
 
     private static final String OWN_LIMIT =
             "the shutdown of its spec (ChildSpec.shutdown, or shutdown-timeout of a declared child)";

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds children of this node that have been busy with one message or method for a long time. Such a child handles no
@@ -23,7 +22,7 @@ final class StuckChildren {
 
     static final long LONG_MILLIS = 30_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StuckChildren.class);
+    private static final Logger LOG = LogText.logger(StuckChildren.class);
 
     private final Queue<String> watched = new ConcurrentLinkedQueue<>();
     /** The children to visit. They stay here when a check fails, because they are not reported again. */
@@ -83,7 +82,7 @@ final class StuckChildren {
         } else if (!stuck.told()) {
             Exception where = new Exception("stack trace of the child");
             where.setStackTrace(stack);
-            LOG.warn("child '{}' has been in one of its methods for {} ms", name, millis, LogText.of(where));
+            LOG.warn("child '{}' has been in one of its methods for {} ms", name, millis, where);
         }
         return new Seen(stuck.process(), stuck.step(), stuck.sinceMillis(), true);
     }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the last states of children that this node stopped because it had lost its lease. It could not write these
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class UnsavedStates implements Fencing.Keeper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(UnsavedStates.class);
+    private static final Logger LOG = LogText.logger(UnsavedStates.class);
     private static final long KEPT_MILLIS = 120_000;
     /** Shorter than the time for which the store keeps what was terminated. */
     private static final long SAVED_MILLIS = 2_700_000;

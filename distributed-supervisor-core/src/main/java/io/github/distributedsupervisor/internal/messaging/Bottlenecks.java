@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows what the children of each node may be waiting for, such as a connection of an exhausted pool. Each node asks its
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Bottlenecks {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Bottlenecks.class);
+    private static final Logger LOG = LogText.logger(Bottlenecks.class);
     private static final long PAUSE_MILLIS = 250;
 
     /** The first callers that give up may end the bottleneck, which has also delayed the others. */

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -22,12 +23,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The channels of this node: one for each child that has recently been sent a message. */
 public final class Channels {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Channels.class);
+    private static final Logger LOG = LogText.logger(Channels.class);
     private static final long TICK_MILLIS = 20;
     private static final long RETIRE_MILLIS = 5_000;
 

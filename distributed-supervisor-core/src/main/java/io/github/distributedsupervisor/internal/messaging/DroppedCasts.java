@@ -5,11 +5,11 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Counts and logs the casts that have not reached their child. */
 public final class DroppedCasts {
@@ -18,7 +18,7 @@ public final class DroppedCasts {
     private final LongAdder count = new LongAdder();
 
     DroppedCasts(Time time) {
-        this.warnings = new LimitedWarnings(LoggerFactory.getLogger(Messenger.class), time, 20, Duration.ofSeconds(10));
+        this.warnings = new LimitedWarnings(LogText.logger(Messenger.class), time, 20, Duration.ofSeconds(10));
     }
 
     void add(String name, @Nullable Reply reply, @Nullable RuntimeException failure) {

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells receivers that they have durable messages: after the commit of a sender, and when a sweep finds some. A receiver
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MessageHints {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageHints.class);
+    private static final Logger LOG = LogText.logger(MessageHints.class);
 
     /** How many receivers of a backlog work at once. Hints of senders do not wait for them. */
     private static final int WINDOW = 32;

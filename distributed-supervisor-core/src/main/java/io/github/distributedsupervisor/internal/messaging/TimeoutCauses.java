@@ -8,18 +8,18 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds out why a request may have run out of time, from what this node can see. Any thread. */
 public final class TimeoutCauses {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TimeoutCauses.class);
+    private static final Logger LOG = LogText.logger(TimeoutCauses.class);
     private static final long WARN_MILLIS = 60_000;
 
     private final ChildHost host;

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.DrainTime;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves the work of this node to the others. First it gives up its partitions. Then its children move, by default each
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Drain {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+    private static final Logger LOG = LogText.logger(Drain.class);
     private static final String DEMOTION = Drain.class.getName() + ".demotion";
     private static final long STEP_MILLIS = 20;
     private static final long LINGER_MILLIS = 150;

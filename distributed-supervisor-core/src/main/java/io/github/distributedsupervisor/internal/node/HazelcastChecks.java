@@ -7,14 +7,14 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.tls.TlsChecks;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Refuses a Hazelcast instance on which a supervisor cannot run, and warns of dangerous settings. */
 final class HazelcastChecks {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HazelcastChecks.class);
+    private static final Logger LOG = LogText.logger(HazelcastChecks.class);
     private static final String FAIL_ON_INDETERMINATE = "hazelcast.operation.fail.on.indeterminate.state";
 
     private HazelcastChecks() {}

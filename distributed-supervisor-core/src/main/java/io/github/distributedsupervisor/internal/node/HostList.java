@@ -9,12 +9,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The setting {@code nodes}, which says which nodes accept children. */
 record HostList(Set<String> entries, NodeDirectory directory) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HostList.class);
+    private static final Logger LOG = LogText.logger(HostList.class);
     private static final Pattern WRONG_SEPARATOR = Pattern.compile("[;|,\\s]");
 
     boolean includesThisNode() {

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.time.Duration;
@@ -29,12 +30,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Attaches, joins, drains and closes this node, and waits for each of these steps. */
 final class NodeRuntime implements LocalNode {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
+    private static final Logger LOG = LogText.logger(NodeRuntime.class);
     /** Longer than all time limits of a node's start together. */
     private static final long JOIN_MILLIS = 5_000;
 

@@ -21,7 +21,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites arguments and states that are in the earlier format, once all nodes read the new one. A node converts the
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // each chain ends in next
 final class RecordConversion {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RecordConversion.class);
+    private static final Logger LOG = LogText.logger(RecordConversion.class);
     private static final int AT_ONCE = 8;
 
     private final NodeContext context;
@@ -140,7 +139,7 @@ final class RecordConversion {
                     context.directory().localNode().name(),
                     record.name(),
                     DefaultCodec.FORMAT,
-                    LogText.of(FailureText.summaryOf(e)));
+                    FailureText.summaryOf(e));
             return CompletableFuture.completedFuture(false);
         }
         return record.host() == null

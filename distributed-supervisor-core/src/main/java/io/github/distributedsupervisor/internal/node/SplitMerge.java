@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops the children of this node when a split cluster merges and this node is on the side that joins the other one.
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SplitMerge implements LifecycleListener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SplitMerge.class);
+    private static final Logger LOG = LogText.logger(SplitMerge.class);
     private static final long STOP_MILLIS = 5_000;
     /** A shorter merge is worth waiting for, because this node may bring newer records and unsaved states. */
     private static final long SLOW_MILLIS = 10_000;

@@ -94,6 +94,7 @@ import io.github.distributedsupervisor.internal.store.StoreClock;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -126,7 +127,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the objects of a node and connects them, only through their constructors. Where two parts need each other, the
@@ -134,7 +134,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SupervisorAssembly {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SupervisorAssembly.class);
+    private static final Logger LOG = LogText.logger(SupervisorAssembly.class);
 
     private static final long HEAP_MILLIS = 5_000;
     /** A host writes missing records again at each sweep, so a name without a record is free after a few sweeps. */

@@ -3,13 +3,13 @@ package io.github.distributedsupervisor.internal.records;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which node tells its listeners that a node has joined or left: the first one that claims the event in the
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeEventClaims {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeEventClaims.class);
+    private static final Logger LOG = LogText.logger(NodeEventClaims.class);
     private static final long FOR_EVER = 0;
     private static final long AFTER_THE_END_MILLIS = TimeUnit.DAYS.toMillis(1);
 

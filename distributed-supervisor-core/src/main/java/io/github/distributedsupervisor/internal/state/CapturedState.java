@@ -18,7 +18,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state of a child, in the format in which its record stores it: the version as an int, then the encoded state. A
@@ -33,7 +32,7 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     /** Marks a record with two states. No real state has this version. */
     private static final int TWO = 0x8D57_A7E2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(CapturedState.class);
+    private static final Logger LOG = LogText.logger(CapturedState.class);
 
     private static final ClassValue<Type> STATE_TYPES = new ClassValue<>() {
         @Override
@@ -139,7 +138,7 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
                 LOG.warn(
                         "{} has upgraded a state that its classes could not take as it was: {}",
                         stateful.getClass().getName(),
-                        LogText.of(problem));
+                        problem);
             }
             return upgraded;
         } catch (RuntimeException e) {

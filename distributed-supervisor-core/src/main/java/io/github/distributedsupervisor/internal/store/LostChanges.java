@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.store;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.store.BatchStore.Version;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Instant;
@@ -12,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notices that the store went back in time, as after the restore of a backup or a failover to a replica that was behind.
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LostChanges {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LostChanges.class);
+    private static final Logger LOG = LogText.logger(LostChanges.class);
 
     private static final int REMEMBERED = 1_000;
     private static final int SAMPLE = 8;

@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Compares the clock of a starting node with that of its store. Blocks. */
 public final class StoreClock {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreClock.class);
+    private static final Logger LOG = LogText.logger(StoreClock.class);
     private static final long NOTABLE_MILLIS = 2_000;
     private static final int ATTEMPTS = 5;
 
@@ -48,7 +47,7 @@ public final class StoreClock {
         if (Math.abs(correction) > NOTABLE_MILLIS) {
             LOG.warn(
                     "the clock of node '{}' is {} {} that of the database. The node uses the time of the database, or that of the nodes that already run children. Correct the clock that is wrong",
-                    LogText.of(node),
+                    node,
                     Duration.ofSeconds(Math.round(Math.abs(correction) / 1_000.0)),
                     correction < 0 ? "ahead of" : "behind");
         }

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether a store answers, with a small request. While it does not, the request is repeated. Any thread; the
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoreProbe {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreProbe.class);
+    private static final Logger LOG = LogText.logger(StoreProbe.class);
 
     /** If a small request has no answer after this time, the store counts as unavailable. */
     private static final long ANSWER_MILLIS = 2_000;

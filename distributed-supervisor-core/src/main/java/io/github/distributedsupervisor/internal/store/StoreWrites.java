@@ -22,7 +22,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves records in a {@link ChildStore}, and reports a result for each. Only the newest record of each name waits here.
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // the probe also tells its listener
 public final class StoreWrites {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StoreWrites.class);
+    private static final Logger LOG = LogText.logger(StoreWrites.class);
 
     /** The time of {@link Wait#BRIEFLY}. After it, a small request checks whether the store answers at all. */
     private static final long BRIEF_MILLIS = 1_500;

@@ -14,7 +14,6 @@ import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A stream on the node of its subscriber. Only one pull is under way at a time, so frames cannot overtake each other,
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReadStream implements Flow.Subscription {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReadStream.class);
+    private static final Logger LOG = LogText.logger(ReadStream.class);
     /** How often a stream that pulls nothing asks for its end, and how long an interruption waits behind elements. */
     private static final int CHECK_TICKS = 2;
 
@@ -276,7 +275,7 @@ final class ReadStream implements Flow.Subscription {
             signal.run();
         } catch (Throwable e) {
             cancel();
-            LOG.warn("{} was cancelled, because its subscriber threw an exception", description(), LogText.of(e));
+            LOG.warn("{} was cancelled, because its subscriber threw an exception", description(), e);
         }
     }
 

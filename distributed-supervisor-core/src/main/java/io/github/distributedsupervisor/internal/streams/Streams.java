@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.operations.OpenStreams;
@@ -23,7 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The streams of a node. A stream is opened by an ordinary call. After that, its subscriber pulls frames of elements
@@ -36,7 +36,7 @@ public final class Streams {
 
     static final int SILENT_TICKS = 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Streams.class);
+    private static final Logger LOG = LogText.logger(Streams.class);
 
     final Parts parts;
     final StreamMemory memory;

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The events that one listener has not received yet. At most one task at a time delivers them, so they stay in order. A
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ListenerQueue {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerQueue.class);
+    private static final Logger LOG = LogText.logger(ListenerQueue.class);
 
     /** The estimated size of an event without its failures and texts. */
     private static final int EVENT_BYTES = 320;
@@ -90,7 +89,7 @@ final class ListenerQueue {
         try {
             event.accept(listener);
         } catch (Throwable e) {
-            LOG.warn("listener {} failed", listener.getClass().getName(), LogText.of(e));
+            LOG.warn("listener {} failed", listener.getClass().getName(), e);
         }
     }
 

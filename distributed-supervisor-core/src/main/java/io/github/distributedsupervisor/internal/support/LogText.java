@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Escapes text from outside for the log: line breaks, control characters and invisible characters. Without this, an
@@ -15,6 +17,11 @@ public final class LogText {
     private static final int MOST_EXPLAINED = 20;
 
     private LogText() {}
+
+    /** The logger for a class of the library. It escapes each line with its arguments, and the messages of its exception. */
+    public static Logger logger(Class<?> type) {
+        return new EscapingLogger(LoggerFactory.getLogger(type));
+    }
 
     /** Returns the escaped text. A text without such characters is returned as it is. */
     public static String of(@Nullable String text) {
@@ -104,13 +111,15 @@ public final class LogText {
         }
     }
 
-    /** The text of a failure with its first cause, which the exceptions of frameworks often leave out. */
+    /** The escaped text of a failure with its first cause, which the exceptions of frameworks often leave out. */
     public static String explain(Throwable failure) {
         Throwable first = failure;
         for (int depth = 0; first.getCause() != null && depth < MOST_EXPLAINED; depth++) {
             first = first.getCause();
         }
-        String text = failure.toString();
-        return first.getMessage() == null || text.contains(first.getMessage()) ? text : text + ": " + first;
+        String text = of(failure.toString());
+        return first.getMessage() == null || text.contains(of(first.getMessage()))
+                ? text
+                : text + ": " + of(first.toString());
     }
 }

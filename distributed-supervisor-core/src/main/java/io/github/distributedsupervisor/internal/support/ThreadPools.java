@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The threads of one supervisor. User code runs only on the threads of the children, the listeners, the callbacks, the
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ThreadPools implements Threads {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ThreadPools.class);
+    private static final Logger LOG = LogText.logger(ThreadPools.class);
 
     /** After this time the control thread counts as hanging. A normal task takes microseconds. */
     private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(5);

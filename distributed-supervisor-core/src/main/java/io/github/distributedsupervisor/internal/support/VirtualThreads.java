@@ -6,12 +6,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates virtual threads by reflection, because the library is compiled for Java 17, which has none. */
 final class VirtualThreads {
 
-    private static final Logger LOG = LoggerFactory.getLogger(VirtualThreads.class);
+    private static final Logger LOG = LogText.logger(VirtualThreads.class);
 
     private VirtualThreads() {}
 

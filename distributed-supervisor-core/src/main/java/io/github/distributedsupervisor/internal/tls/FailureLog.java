@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.internal.tls;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs failed handshakes. Peers try again and again, so each peer and cause gets one line in five minutes. */
 final class FailureLog {
@@ -13,7 +13,7 @@ final class FailureLog {
     static final int MOST_LINES = 100;
     static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
+    private static final Logger LOG = LogText.logger(FailureLog.class);
 
     private final LongSupplier nanos;
     private final Set<String> told = new HashSet<>();

@@ -7,6 +7,7 @@ import com.hazelcast.config.SSLConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.MemberTlsException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.tls.TlsFailure.Kind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds out whether a member can be protected, whether its certificate can work, and whether it lacks protection. */
 public final class TlsChecks {
@@ -26,7 +26,7 @@ public final class TlsChecks {
     /** A handshake takes three, and more with certificates that fill the buffer. */
     private static final int ROUNDS = 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TlsChecks.class);
+    private static final Logger LOG = LogText.logger(TlsChecks.class);
     private static final String WARNED = TlsChecks.class.getName();
 
     private TlsChecks() {}

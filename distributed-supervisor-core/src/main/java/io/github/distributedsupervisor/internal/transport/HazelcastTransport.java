@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -40,7 +41,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends messages and requests as Hazelcast operations. The messages for a node share operations through its {@link
@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HazelcastTransport implements Transport {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HazelcastTransport.class);
+    private static final Logger LOG = LogText.logger(HazelcastTransport.class);
 
     private static final long LAST_REPLIES_MILLIS = 1_000;
 

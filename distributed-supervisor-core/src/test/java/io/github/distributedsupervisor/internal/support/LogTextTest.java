@@ -80,4 +80,14 @@ class LogTextTest {
                 .reduce(new Exception(FORGED), (cause, i) -> new Exception("more", cause), (a, b) -> a);
         assertThat(LogText.of(thrown)).isNotSameAs(thrown).hasMessage("java.lang.Exception: more");
     }
+
+    @Test
+    void explanationIsEscapedOnce() {
+        String text = LogText.explain(new Exception("a\nb", new Exception("c\nd")));
+
+        assertThat(text).isEqualTo("java.lang.Exception: a\\nb: java.lang.Exception: c\\nd");
+        assertThat(LogText.of(text)).isEqualTo(text);
+        assertThat(LogText.explain(new Exception("c\\nd", new Exception("c\nd"))))
+                .isEqualTo("java.lang.Exception: c\\nd");
+    }
 }

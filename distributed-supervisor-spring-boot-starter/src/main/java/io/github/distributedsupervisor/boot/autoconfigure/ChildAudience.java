@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.transactions.AfterTransaction;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -16,7 +16,7 @@ import org.slf4j.event.Level;
  */
 final class ChildAudience {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildAudience.class);
+    private static final Logger LOGGER = LogText.logger(ChildAudience.class);
     private static final int FEW = 64;
 
     /** For each mailbox, whether an instance reads it. */

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.listeners.ListenerOwner;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.io.Serial;
 import java.lang.reflect.AnnotatedElement;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.event.EventListener;
@@ -29,7 +29,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ChildBrokerListeners implements ListenerOwner, SmartInitializingSingleton {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildBrokerListeners.class);
+    private static final Logger LOGGER = LogText.logger(ChildBrokerListeners.class);
 
     private static final String KAFKA_RETRIES = "org.springframework.kafka.retrytopic.";
 

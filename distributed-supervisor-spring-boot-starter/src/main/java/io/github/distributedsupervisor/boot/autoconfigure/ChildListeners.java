@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
@@ -35,7 +35,7 @@ import org.springframework.util.ClassUtils;
  */
 final class ChildListeners implements ChildFeature, EventListenerFactory, SmartInitializingSingleton, Ordered {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildListeners.class);
+    private static final Logger LOGGER = LogText.logger(ChildListeners.class);
     private static final String TRANSACTIONAL = "org.springframework.transaction.event.TransactionalEventListener";
 
     private static final Method ON_EVENT =

@@ -7,11 +7,11 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
 /** Says at the start which methods of children behave differently from those of a bean. */
 final class ChildMethodWarnings implements SmartInitializingSingleton {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildMethodWarnings.class);
+    private static final Logger LOGGER = LogText.logger(ChildMethodWarnings.class);
     private static final List<Class<?>> WITHOUT_CALLERS =
             List.of(Child.class, Stateful.class, ApplicationListener.class);
 

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.micrometer.observation.ObservationRegistry;
@@ -17,7 +18,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.task.TaskDecorator;
@@ -34,7 +34,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ChildScheduleRuns {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildScheduleRuns.class);
+    private static final Logger LOGGER = LogText.logger(ChildScheduleRuns.class);
 
     /** Schedulers count in nanoseconds, which overflow after 292 years. */
     private static final Duration NEVER = Duration.ofDays(36_500);

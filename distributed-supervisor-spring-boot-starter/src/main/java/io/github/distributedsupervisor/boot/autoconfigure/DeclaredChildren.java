@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the children that beans and properties declare. Every node tries to start each child, and
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DeclaredChildren {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(DeclaredChildren.class);
+    private static final Logger LOGGER = LogText.logger(DeclaredChildren.class);
 
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);

@@ -8,14 +8,14 @@ import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks that the supervisor can run on a Hazelcast instance. */
 final class HazelcastMember {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(HazelcastMember.class);
+    private static final Logger LOGGER = LogText.logger(HazelcastMember.class);
 
     private HazelcastMember() {}
 

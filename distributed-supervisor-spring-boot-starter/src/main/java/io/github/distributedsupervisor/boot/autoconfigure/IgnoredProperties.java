@@ -3,11 +3,11 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -18,7 +18,7 @@ import org.springframework.core.env.Environment;
 /** Warns of properties that exist, but have no effect where they are set. */
 final class IgnoredProperties implements BindHandler {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(IgnoredProperties.class);
+    private static final Logger LOGGER = LogText.logger(IgnoredProperties.class);
     private static final ConfigurationPropertyName CLUSTER = PropertyNames.ROOT.append("cluster");
     private static final ConfigurationPropertyName FURTHER = PropertyNames.ROOT.append("supervisors");
     private static final Set<String> ONLY_OF_FIRST =

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -26,7 +26,7 @@ import org.springframework.util.unit.DataSize;
 /** Warns of values that probably mean something else than their author thinks. The values keep their meaning. */
 final class ImplausibleValues implements BindHandler {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ImplausibleValues.class);
+    private static final Logger LOGGER = LogText.logger(ImplausibleValues.class);
     private static final Pattern AMOUNT = Pattern.compile("\\+?([1-9][0-9]*)([a-zA-Z]*)");
     private static final Pattern YAML_WORD = Pattern.compile("[^\\s,\\]}&*!][^\\s,\\]}]*");
     private static final String WITHOUT_DEFAULT = "60s";

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ApplicationContextEvent;
@@ -26,7 +26,7 @@ import org.springframework.context.event.ContextStartedEvent;
  */
 final class PausedNode implements ApplicationListener<ApplicationContextEvent> {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(PausedNode.class);
+    private static final Logger LOGGER = LogText.logger(PausedNode.class);
     private static final long LOOK_MILLIS = 200;
 
     private final ApplicationContext context;

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,14 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notices a new job that may be a renamed one, while other nodes still run it under its old name. Used by one thread.
  */
 final class RenamedJobs {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(RenamedJobs.class);
+    private static final Logger LOGGER = LogText.logger(RenamedJobs.class);
     private static final String TYPE = "once-per-cluster:";
 
     /** Nodes that differ for longer are taken for different applications, and not for a deployment. */

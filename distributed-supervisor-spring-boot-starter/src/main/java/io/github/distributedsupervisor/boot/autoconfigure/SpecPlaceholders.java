@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders.Unresolved;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +19,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
@@ -28,7 +28,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class SpecPlaceholders {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(SpecPlaceholders.class);
+    private static final Logger LOGGER = LogText.logger(SpecPlaceholders.class);
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]{1,100})[}:]");
     private static final int MOST_OBJECTS_OF_A_SPEC = 100_000;
 

@@ -5,8 +5,10 @@ import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +21,9 @@ import org.slf4j.LoggerFactory;
  */
 record StartSummary(List<String> guarantees, List<String> risks) {
 
+    /** The summary has several lines, so its items are escaped one by one. */
     private static final Logger LOGGER = LoggerFactory.getLogger(StartSummary.class);
+
     private static final String ITEM = System.lineSeparator() + "  * ";
 
     /**
@@ -57,10 +61,14 @@ record StartSummary(List<String> guarantees, List<String> risks) {
     }
 
     void log() {
-        LOGGER.info("This set-up guarantees:{}{}", ITEM, String.join(ITEM, guarantees));
+        LOGGER.info("This set-up guarantees:{}", listOf(guarantees));
         if (!risks.isEmpty()) {
-            LOGGER.warn("Before this set-up goes into production:{}{}", ITEM, String.join(ITEM, risks));
+            LOGGER.warn("Before this set-up goes into production:{}", listOf(risks));
         }
+    }
+
+    private static String listOf(List<String> items) {
+        return items.stream().map(item -> ITEM + LogText.of(item)).collect(Collectors.joining());
     }
 
     private void addGuarantees(SupervisorProperties properties, Database database) {

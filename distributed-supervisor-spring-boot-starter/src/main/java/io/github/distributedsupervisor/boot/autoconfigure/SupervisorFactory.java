@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -27,7 +28,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -45,7 +45,7 @@ import org.springframework.util.unit.DataSize;
  */
 class SupervisorFactory {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(SupervisorFactory.class);
+    private static final Logger LOGGER = LogText.logger(SupervisorFactory.class);
 
     static final String BEAN_NAME = "distributedSupervisorFactory";
 

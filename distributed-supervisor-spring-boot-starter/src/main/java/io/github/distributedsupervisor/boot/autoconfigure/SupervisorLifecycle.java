@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
@@ -23,7 +23,7 @@ final class SupervisorLifecycle
     /** Starts before the web server and stops after it. The task executors stop later. The package once has a copy. */
     static final int PHASE = DEFAULT_PHASE - 4096;
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(SupervisorLifecycle.class);
+    private static final Logger LOGGER = LogText.logger(SupervisorLifecycle.class);
 
     private final SupervisorFactory factory;
     private List<RunningSupervisor> supervisors = List.of();

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.NearestName;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
@@ -28,7 +28,7 @@ import org.springframework.core.env.Environment;
 /** Finds properties and environment variables for the supervisor that have no effect, because their name is wrong. */
 final class UnknownProperties {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(UnknownProperties.class);
+    private static final Logger LOGGER = LogText.logger(UnknownProperties.class);
 
     private UnknownProperties() {}
 

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.once;
 
 import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.boot.internal.listeners.KafkaBeans;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -13,7 +13,7 @@ import org.springframework.context.SmartLifecycle;
  */
 final class BeanWatch implements LifecycleChild.Watch {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BeanWatch.class);
+    private static final Logger LOG = LogText.logger(BeanWatch.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private enum Seen {

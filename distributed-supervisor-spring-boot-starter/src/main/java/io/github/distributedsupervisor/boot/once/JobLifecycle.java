@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
@@ -25,7 +25,7 @@ final class JobLifecycle implements SmartLifecycle, SchedulingConfigurer {
 
     static final String BEAN_NAME = "oncePerClusterJobLifecycle";
 
-    private static final Logger LOG = LoggerFactory.getLogger(JobLifecycle.class);
+    private static final Logger LOG = LogText.logger(JobLifecycle.class);
     private static final Duration AFTER_INTERRUPTION = Duration.ofSeconds(2);
 
     private final OncePerClusterBeans beans;

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
@@ -19,7 +19,7 @@ final class LifecycleBeanProcessor extends DefaultLifecycleProcessor {
     /** The phase in which the supervisors join and leave the cluster. */
     static final int SUPERVISOR_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
-    private static final Logger LOG = LoggerFactory.getLogger(LifecycleBeanProcessor.class);
+    private static final Logger LOG = LogText.logger(LifecycleBeanProcessor.class);
 
     private final OncePerClusterBeans beans;
     private final ConfigurableListableBeanFactory beanFactory;

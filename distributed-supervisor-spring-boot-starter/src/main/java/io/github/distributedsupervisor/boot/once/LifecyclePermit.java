@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 
@@ -14,7 +14,7 @@ import org.springframework.context.SmartLifecycle;
  */
 final class LifecyclePermit {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LifecyclePermit.class);
+    private static final Logger LOG = LogText.logger(LifecyclePermit.class);
 
     private final String beanName;
     private final Gate<LifecycleChild> gate = new Gate<>();

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -53,7 +53,7 @@ public final class OncePerClusterBeans {
 
     private static final String TYPE = "once-per-cluster:";
 
-    private static final Logger LOG = LoggerFactory.getLogger(OncePerClusterBeans.class);
+    private static final Logger LOG = LogText.logger(OncePerClusterBeans.class);
 
     private final ConfigurableListableBeanFactory beanFactory;
     private final Map<String, Found> byName = new TreeMap<>();

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.records.memory;
 
 import io.github.distributedsupervisor.internal.records.Registry;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warns before the records in the map fill the heap, because the next start would have to load them too. */
 final class HeapWarning {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HeapWarning.class);
+    private static final Logger LOG = LogText.logger(HeapWarning.class);
 
     private static final int FIRST_PERCENT = 25;
     private static final int STEP_PERCENT = 10;

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prepares this node for the mark that lets the rows own the children. When all listed nodes want that, it has the entries of
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // the next turn looks at the result
 final class RowSwitch implements ListMark {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RowSwitch.class);
+    private static final Logger LOG = LogText.logger(RowSwitch.class);
 
     /** No child starts or wakes during the pause, so a new term ends it after this many leases. */
     private static final int LEASES_OF_PAUSE = 2;

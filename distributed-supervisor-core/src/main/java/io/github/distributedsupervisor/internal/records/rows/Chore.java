@@ -8,12 +8,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Blocking work in the background that never runs twice at a time. Any thread. */
 final class Chore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Chore.class);
+    private static final Logger LOG = LogText.logger(Chore.class);
     private static final long LEAST_PAUSE_MILLIS = 100;
     private static final int FAILURES_UNTIL_WARNING = 5;
 

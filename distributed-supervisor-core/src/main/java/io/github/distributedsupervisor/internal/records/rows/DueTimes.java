@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the due times of resting rows right. A child that cannot wake gets a mark instead of a time, so that it does not stay
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DueTimes {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DueTimes.class);
+    private static final Logger LOG = LogText.logger(DueTimes.class);
     private static final long UNREADABLE_MILLIS = 600_000;
     private static final int SWEEPS_PUT_OFF = 15;
 
@@ -117,7 +116,7 @@ final class DueTimes {
                         .forEach(record -> LOG.error(
                                 "{} sleeping children cannot wake, such as '{}': {}",
                                 names.size(),
-                                LogText.of(record.name()),
+                                record.name(),
                                 Objects.requireNonNull(record.history().lastFailure())
                                         .summary()));
                 return true;

@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -15,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts one Hazelcast member that finds the others through the database. It decides nothing about children. */
 public final class DatabaseDiscovery implements AutoCloseable {
@@ -36,7 +36,7 @@ public final class DatabaseDiscovery implements AutoCloseable {
             "hazelcast.merge.next.run.delay.seconds",
             "2");
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseDiscovery.class);
+    private static final Logger LOGGER = LogText.logger(DatabaseDiscovery.class);
     private static final String ENABLED = "hazelcast.discovery.enabled";
 
     private final Function<String, MemberTable> tables;

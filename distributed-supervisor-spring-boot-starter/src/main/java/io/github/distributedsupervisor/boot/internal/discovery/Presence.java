@@ -6,6 +6,7 @@ import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -24,7 +24,7 @@ import org.springframework.dao.DataAccessException;
  */
 final class Presence implements DiscoveryService {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Presence.class);
+    private static final Logger LOGGER = LogText.logger(Presence.class);
     private static final long READ_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long READ_AT_START_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int ATTEMPTS_AT_START = 3;

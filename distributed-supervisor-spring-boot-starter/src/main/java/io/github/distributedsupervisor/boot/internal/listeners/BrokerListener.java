@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -16,7 +16,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class BrokerListener<C extends SmartLifecycle> {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(BrokerListener.class);
+    private static final Logger LOGGER = LogText.logger(BrokerListener.class);
 
     private final String id;
     private final Function<Consumer<String>, Watched<C>> factory;

@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.listeners;
 
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener.Watched;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.task.AsyncTaskExecutor;
@@ -19,7 +19,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 /** Follows the consumers of one Kafka container, by their events and their threads. */
 final class KafkaWatch {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(KafkaWatch.class);
+    private static final Logger LOGGER = LogText.logger(KafkaWatch.class);
 
     private final AbstractMessageListenerContainer<?, ?> container;
     private final Consumer<String> failed;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.member;
 
 import io.github.distributedsupervisor.MemberTls;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -23,7 +24,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -35,7 +35,7 @@ import org.springframework.core.NestedExceptionUtils;
 @SuppressWarnings("JavaUtilDate") // certificates have no other times
 record Credentials(String name, SSLContext context, List<X509Certificate> certificates) {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Credentials.class);
+    private static final Logger LOGGER = LogText.logger(Credentials.class);
 
     /** Throws an {@link InvalidSupervisorSetupException} when the bundle is incomplete. */
     static Credentials of(String name, SslBundle bundle, AllowedNames allowed) {

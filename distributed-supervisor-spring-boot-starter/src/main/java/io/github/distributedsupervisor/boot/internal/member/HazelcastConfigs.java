@@ -11,9 +11,9 @@ import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.internal.support.LogText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -25,7 +25,7 @@ public final class HazelcastConfigs {
 
     public static final String SHUTDOWN_HOOK = "hazelcast.shutdownhook.enabled";
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(HazelcastConfigs.class);
+    private static final Logger LOGGER = LogText.logger(HazelcastConfigs.class);
 
     private static final int PORTS = 10;
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.member;
 
 import io.github.distributedsupervisor.boot.internal.member.CertificateExpiry.Validity;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -9,12 +10,11 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the credentials for new connections. It applies reloaded ones once they are valid, and warns before they expire. */
 final class Renewals {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Renewals.class);
+    private static final Logger LOGGER = LogText.logger(Renewals.class);
     private static final Duration REPEAT = Duration.ofDays(1);
 
     private record Waiting(Credentials credentials, Instant until) {}

@@ -2,12 +2,12 @@ package io.github.distributedsupervisor.boot.internal.member;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -24,7 +24,7 @@ final class TlsSettings {
     static final String BUNDLE = "distributed-supervisor.cluster.ssl.bundle";
 
     private static final String REQUIRED = "distributed-supervisor.cluster.ssl.required";
-    private static final Logger LOGGER = LoggerFactory.getLogger(TlsSettings.class);
+    private static final Logger LOGGER = LogText.logger(TlsSettings.class);
 
     private TlsSettings() {}
 

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.settings;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -27,7 +27,7 @@ import org.springframework.util.StringValueResolver;
  */
 public final class Placeholders {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Placeholders.class);
+    private static final Logger LOGGER = LogText.logger(Placeholders.class);
 
     /** Anything else is more likely a part of a password than a key. */
     private static final Pattern KEY = Pattern.compile("[\\p{L}\\p{N}._\\[\\] -]{1,100}");

@@ -5,13 +5,13 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
@@ -30,7 +30,7 @@ import org.springframework.util.StringUtils;
 /** Creates the table of the store, if the properties say so, and checks that it exists. */
 public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer implements EnvironmentAware {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildStoreSchema.class);
+    private static final Logger LOGGER = LogText.logger(ChildStoreSchema.class);
     private static final String PLATFORM = "@@platform@@";
     private static final String OF_LIBRARY = "classpath:io/github/distributedsupervisor/boot/store/";
     private static final int ATTEMPTS = 5;

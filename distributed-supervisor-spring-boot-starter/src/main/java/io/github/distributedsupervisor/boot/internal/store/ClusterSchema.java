@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.ByteArrayResource;
@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 /** Creates the tables of the database mode, if the properties say so, and checks that they exist. */
 public final class ClusterSchema {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSchema.class);
+    private static final Logger LOGGER = LogText.logger(ClusterSchema.class);
 
     /** A script can fail while another node runs it, once for each table. */
     private static final int ATTEMPTS = 3;

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 
@@ -28,7 +28,7 @@ import org.springframework.dao.DataAccessException;
  */
 final class CommitCheck {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(CommitCheck.class);
+    private static final Logger LOGGER = LogText.logger(CommitCheck.class);
 
     /** No supervisor has this name, so no node reads the row. */
     private static final Owner OWNER = new Owner("~commit-check", "~commit-check");

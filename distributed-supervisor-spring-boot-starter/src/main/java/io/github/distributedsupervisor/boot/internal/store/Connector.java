@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,13 +12,12 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /** Opens connections like the application's data source does, or borrows them from it where that is not possible. */
 final class Connector {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Connector.class);
+    private static final Logger LOGGER = LogText.logger(Connector.class);
 
     private static final long COMPARE_USER_MILLIS = 1_000;
 

@@ -1,12 +1,12 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** What a database needs so that a saved row is on its disk. Some confirm a commit before they have written it. */
 final class Durability {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Durability.class);
+    private static final Logger LOGGER = LogText.logger(Durability.class);
 
     private Durability() {}
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public final class Indexes {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Indexes.class);
+    private static final Logger LOGGER = LogText.logger(Indexes.class);
 
     private final DataSource dataSource;
     private final Dialect dialect;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,13 +8,12 @@ import java.sql.Statement;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /** One connection with auto-commit, for one thread at a time. A borrowed one goes back to its pool as it came. */
 final class Link {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(Link.class);
+    private static final Logger LOGGER = LogText.logger(Link.class);
     private static final int UNKNOWN = -1;
 
     /** MySQL cannot limit the wait for a row for one statement only. Its proxies keep such settings apart for each client. */

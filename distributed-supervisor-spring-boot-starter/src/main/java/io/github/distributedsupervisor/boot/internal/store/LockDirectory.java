@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -9,12 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Prepares the folder in which nodes lock the files that tell their successors that they have died. */
 public final class LockDirectory {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(LockDirectory.class);
+    private static final Logger LOGGER = LogText.logger(LockDirectory.class);
     private static final String PROPERTY = "distributed-supervisor.cluster.lock-directory";
 
     private LockDirectory() {}

@@ -2,19 +2,19 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.internal.group.Group;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Looks at the start for what nodes with the other type of cluster have left in the database. */
 public final class ModeSwitch {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ModeSwitch.class);
+    private static final Logger LOGGER = LogText.logger(ModeSwitch.class);
 
     private final JdbcTemplate jdbc;
     private final Statements statements;

@@ -2,15 +2,15 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tells at the start that a database is not supported. */
 public final class SupportedDatabases {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(SupportedDatabases.class);
+    private static final Logger LOGGER = LogText.logger(SupportedDatabases.class);
 
     /** It calls itself PostgreSQL, but refuses a statement that both updates a table and inserts into it. */
     private static final String COCKROACH = "CockroachDB";

@@ -1,10 +1,10 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -13,7 +13,7 @@ import org.springframework.util.StringUtils;
  */
 public final class VolatileDatabase {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(VolatileDatabase.class);
+    private static final Logger LOGGER = LogText.logger(VolatileDatabase.class);
     private static final Pattern IN_MEMORY =
             Pattern.compile("(?i)jdbc:(h2:(file:)?(nio)?mem(FS|LZF)?|hsqldb:mem|derby:memory|sqlite::memory):");
 

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.boot.json.JsonWriter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  */
 record CallProblem(ProblemDetail body, HttpHeaders headers) {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(CallProblem.class);
+    private static final Logger LOGGER = LogText.logger(CallProblem.class);
 
     /** Null when the failure is the application's own. */
     static @Nullable CallProblem of(Throwable failure, Defaults defaults) {

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.StreamEndedException.Reason;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -13,14 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.http.MediaType;
 
 /** What the failure of a stream means for a response with server-sent events, and how it is logged. */
 public final class StreamEnds {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(StreamEnds.class);
+    private static final Logger LOGGER = LogText.logger(StreamEnds.class);
     /** These are part of a child's life, which has its own log. */
     private static final Set<Reason> ROUTINE =
             Set.of(Reason.MOVED, Reason.CRASHED, Reason.STOPPED, Reason.TERMINATED, Reason.CLOSED);
