@@ -196,7 +196,7 @@ final class OnceCalls {
                 state.receipts().bytesOfDetails() < services.calls().once().maxBytes();
         Begun begun =
                 new Begun(call.id(), call.openReceipt(until(keepMillis, deadline), withFields), keepMillis, deadline);
-        begun.state = call.id().isKey() ? state.lastOrCurrent() : null;
+        begun.state = state.lastOrCurrent();
         begun.reminderChanges = reminders.changes();
         begun.step = parts.thread().step();
         state.receipts().put(begun.receipt);
@@ -218,17 +218,13 @@ final class OnceCalls {
             ending.takeBack(); // a stop can cause any exception
         }
         Reply reply = ending.crashedThroughNoFault() ? new Reply.Lost("the child was stopped during the call") : given;
-        if (call.id.isKey() && reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
-            state.receipts().cancel(call.id);
-            boolean ranAlone = !parts.child().traits().reentrant()
-                    || call.step == parts.thread().step();
-            if (ranAlone && !ending.crashed() && (reminders.anyUncommitted() || !isAsBefore(call))) {
-                commits.putOff(failed.message());
-            }
-        } else if (isRefusal(reply)
-                && call.reminderChanges == reminders.changes()
-                && call.state != null
-                && isAsBefore(call)) {
+        boolean retried = false;
+        if (reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
+            retried = true;
+            rollBack(call, failed.message());
+        }
+        // the caller's retry of a call without a key has a new number, so its receipt can stay
+        if (call.id.isKey() && (retried || (isRefusal(reply) && hasChangedNothing(call)))) {
             state.receipts().cancel(call.id);
         } else if (!ending.crashed() && !(reply instanceof Reply.Lost)) {
             byte[] answer = KeptAnswer.of(reply, services.codec());
@@ -246,6 +242,18 @@ final class OnceCalls {
         }
         state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
         return true;
+    }
+
+    private void rollBack(Begun call, String why) {
+        boolean ranAlone = !parts.child().traits().reentrant()
+                || call.step == parts.thread().step();
+        if (ranAlone && !parts.ending().crashed() && (reminders.anyUncommitted() || !isAsBefore(call))) {
+            commits.putOff(why);
+        }
+    }
+
+    private boolean hasChangedNothing(Begun call) {
+        return call.reminderChanges == reminders.changes() && call.state != null && isAsBefore(call);
     }
 
     /** Forgets a call that has had no effect. */

@@ -265,6 +265,29 @@ class TurnsTest {
         assertThat(order.lines()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"durable,state", "durable,reminder", "durable,end", "durable,nothing", "reentrant,state"})
+    void refusalForNowRollsBackACallWithoutAKey(String type, String change) {
+        Order order = order(type, "once-" + change);
+        order.play(script("add a line", (context, lines) -> lines.add("kept")));
+        long first = incarnationOf(type + ":once-" + change);
+        String refuse = script("refuse after " + change, (context, lines) -> {
+            switch (change) {
+                case "state" -> lines.add("refused");
+                case "reminder" -> context.remind("ship", DISTANT);
+                case "end" -> context.terminate();
+                default -> {}
+            }
+            throw new RetryLaterException("not now");
+        });
+
+        assertThatThrownBy(() -> order.playOnce(refuse)).isInstanceOf(RetryLaterException.class);
+
+        assertThat(order.lines()).containsExactly("kept");
+        assertThat(order.reminders()).isEmpty();
+        assertThat(incarnationOf(type + ":once-" + change) == first).isEqualTo(change.equals("nothing"));
+    }
+
     @Test
     void refusalForNowTakesBackItsReminders() {
         Order order = order("durable", "refused");
