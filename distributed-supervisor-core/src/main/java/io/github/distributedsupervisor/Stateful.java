@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * quarantine apply, the state is kept, and the child can continue on a node that can read it. So you can try a new
  * version on one node and go back.
  *
+ * <p>A {@link Durable} child keeps only its newest state, because the older one lacks calls that it has answered. It does
+ * not start on a node that cannot read the newest state.
+ *
  * <p>In strict mode, a state that a changed class cannot read exactly is refused. Otherwise a dropped or guessed field is
  * only {@linkplain SupervisorListener#valueChanged reported}. See {@link FormerName}, {@link
  * RemovedFields} and {@link #upgradeState}. With {@link Durable}, no answered call is lost.
@@ -64,7 +67,7 @@ public interface Stateful<S> {
      * @param version its version
      * @return a state of this version
      * @throws IllegalStateException by default; the child then continues from its last state of this version, or does
-     *     not start if there is none
+     *     not start if there is none or it is {@link Durable}
      */
     default S upgradeState(Object state, int version) {
         throw new IllegalStateException("the state has version " + version + ", but "

@@ -128,6 +128,22 @@ public final class ChildMethods {
         return fitting.size() == 1 ? fitting.get(0) : null;
     }
 
+    /** The method of a stored message in each class and interface that declares it. Empty unless exactly one method fits. */
+    List<Method> declarationsOf(String signature, @Nullable Object[] arguments) {
+        Method found = findStored(signature, arguments, type);
+        return found == null
+                ? List.of()
+                : declaredIn(type)
+                        .filter(each -> each.getName().equals(found.getName()) && takes(each, arguments))
+                        .toList();
+    }
+
+    private static Stream<Method> declaredIn(Class<?> type) {
+        Stream<Class<?>> parents =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type.getDeclaredMethods()), parents.flatMap(ChildMethods::declaredIn));
+    }
+
     private static boolean hadName(Method method, String name, Class<?> implementation) {
         return Stream.concat(
                         Stream.of(method),

@@ -12,9 +12,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -94,14 +96,22 @@ public record MessageContent(UUID key, String signature, Map<String, String> hea
         return (Object[]) Objects.requireNonNull(codec.decode(arguments));
     }
 
-    /** A message as operators see it. Runs user code. */
-    public static FailedMessage describe(StoredMessage message, MessageFailure failure, MessageCodec codec) {
+    /**
+     * A message as operators see it. Runs user code.
+     *
+     * @param receiver the class that says which parameters are sensitive; null when this node lacks it
+     */
+    public static FailedMessage describe(
+            StoredMessage message, MessageFailure failure, MessageCodec codec, @Nullable Class<?> receiver) {
         String method = "unknown";
         String arguments;
         try {
             MessageContent content = of(message.content());
             method = content.signature();
-            arguments = ValueTree.lineOf(ValueTree.of(content.decode(codec), codec));
+            @Nullable Object[] values = content.decode(codec);
+            List<Method> declarations =
+                    receiver == null ? List.of() : ChildMethods.of(receiver).declarationsOf(method, values);
+            arguments = ValueTree.lineOf(ValueTree.ofArguments(values, declarations, codec));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             arguments = "cannot be read here: " + FailureText.summaryOf(e);
         }
@@ -114,5 +124,10 @@ public record MessageContent(UUID key, String signature, Map<String, String> hea
                 failure.attempts(),
                 failure.cause(),
                 Instant.ofEpochMilli(message.dueSince()));
+    }
+
+    /** Shows no argument. Pending: goes when {@code MessageDelivery} passes the class of its child. */
+    public static FailedMessage describe(StoredMessage message, MessageFailure failure, MessageCodec codec) {
+        return describe(message, failure, codec, null);
     }
 }

@@ -102,10 +102,10 @@ final class InstanceState {
     private void restore(CapturedState kept, Stateful<?> stateful) throws Exception {
         try {
             CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec());
-            otherState = kept.otherThan(stateful.stateVersion());
+            otherState = kept.otherThan(stateful.stateVersion(), child.isDurable());
         } catch (Throwable e) {
             ending.reportIfFatal(e);
-            byte[] before = kept.other();
+            byte[] before = kept.fallback();
             // a durable child has answered calls from the newest state
             if (before == null
                     || child.isDurable()

@@ -47,7 +47,8 @@ record DefaultMessages(MessageSender.Parts parts) implements MessageOperations, 
                 .map(message -> MessageContent.describe(
                         message,
                         Objects.requireNonNull(message.failure()),
-                        parts.types().codec()))
+                        parts.types().codec(),
+                        parts.types().classOfEntity(message.receiver())))
                 .toList();
     }
 

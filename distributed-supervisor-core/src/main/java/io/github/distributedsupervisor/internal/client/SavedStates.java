@@ -20,8 +20,10 @@ import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ValueTree;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Objects;
 import java.util.Optional;
@@ -120,7 +122,9 @@ record SavedStates(DefaultSupervisor.Parts parts, ChildDescriptions descriptions
             if (!(child instanceof Stateful<?> stateful)) {
                 throw new IllegalStateException("the child is not Stateful");
             }
-            return encode(record, stateful, state);
+            ChildFactory factory = maker.factory();
+            Class<?> type = factory == null ? child.getClass() : factory.classOf(child);
+            return encode(record, stateful, state, DurableClasses.isDurable(type));
         } catch (RuntimeException e) {
             throw unfit(
                     record, "it cannot continue from this " + state.getClass().getName(), e);
@@ -129,14 +133,14 @@ record SavedStates(DefaultSupervisor.Parts parts, ChildDescriptions descriptions
         }
     }
 
-    /** Like a save of the child, this keeps the last state of another version for a rollback. */
-    private byte[] encode(ChildRecord record, Stateful<?> stateful, Object state) {
+    /** Like a save of the child, this keeps what a rollback needs of the state of another version. */
+    private byte[] encode(ChildRecord record, Stateful<?> stateful, Object state, boolean durable) {
         SizeLimits limits = parts.context().settings().sizeLimits();
         byte[] newest = limits.checkState(
                 record.name(),
                 CapturedState.tryOut(stateful, state, parts.types().codec()));
         byte[] saved = ReceiptFrame.stateOf(record.state());
-        byte[] other = saved == null ? null : CapturedState.of(saved).otherThan(stateful.stateVersion());
+        byte[] other = saved == null ? null : CapturedState.of(saved).otherThan(stateful.stateVersion(), durable);
         return new CapturedState(newest, other).toBytes(limits.state());
     }
 

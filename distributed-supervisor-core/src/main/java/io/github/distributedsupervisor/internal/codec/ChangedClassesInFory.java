@@ -99,7 +99,7 @@ final class ChangedClassesInFory {
             String name = context.readString();
             Object constant = layout.constants.get(name);
             if (constant == null) {
-                throw new Unfit(Classes.lacksConstant(layout.type.getName(), name));
+                throw new Unfit(MissingConstant.unnamed(layout.type.getName()));
             }
             return (Enum) constant;
         }

@@ -74,11 +74,6 @@ final class Classes {
         }
     }
 
-    static String lacksConstant(String className, String name) {
-        return className + " has no constant " + name + " on this node. If it is new, use it only when all"
-                + " nodes have it. If it was renamed or replaced, put @FormerName(\"" + name + "\") on its successor";
-    }
-
     /** Throws {@link Unfit} when the class is missing or not allowed. */
     Plan planFor(String shapeText, TypeResolver resolver) {
         Plan plan = plans.get(shapeText);

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.codec.Classes.Plan;
 import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.FailureText;
+import io.github.distributedsupervisor.internal.support.SensitiveMarks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -79,7 +80,10 @@ final class GraphReader extends ReadObjects {
         if (cycles != null) {
             cycles.complete();
         }
-        return new Decoded(value, problemOf(value));
+        String problem = problemOf(value);
+        // an array may hold the arguments of a method, whose parameters can be sensitive
+        boolean isArray = !names.isEmpty() && names.get(0).equals(JdkForms.ARRAY);
+        return new Decoded(value, problem != null && isArray ? MissingConstant.withoutName(problem) : problem);
     }
 
     /** Whether the reading has ended inside a class that serializes itself. */
@@ -231,10 +235,15 @@ final class GraphReader extends ReadObjects {
         if (constant != null) {
             return constant;
         }
+        if (type instanceof Unfit missing) {
+            return saved(className, Map.of("name", name), missing.getMessage());
+        }
+        // inside a class that serializes itself, the fields around the constant are not known
+        boolean hidden = selfWritten != null || SensitiveMarks.isOn((Class<?>) type);
         return saved(
                 className,
                 Map.of("name", name),
-                type instanceof Unfit missing ? missing.getMessage() : Classes.lacksConstant(className, name));
+                hidden ? MissingConstant.unnamed(className) : MissingConstant.named(className, name));
     }
 
     private Object readSelfWritten(int id, String shape) {

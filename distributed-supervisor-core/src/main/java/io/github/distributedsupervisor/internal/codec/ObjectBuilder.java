@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.codec.Cycles.Later;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.SensitiveMarks;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.BitSet;
@@ -85,9 +86,9 @@ final class ObjectBuilder {
     String set(int index, @Nullable Object saved, @Nullable String problemOfValue) {
         Member member = Objects.requireNonNull(plan.mapping().targets[index]);
         if (problemOfValue != null) {
-            return problemOfValue.startsWith("in the field")
-                    ? problemOfValue
-                    : "in " + nameOf(member) + ": " + problemOfValue;
+            boolean hidden = SensitiveMarks.isOn(layout.type) || SensitiveMarks.isOn(member.field());
+            String why = hidden ? MissingConstant.withoutName(problemOfValue) : problemOfValue;
+            return why.startsWith("in the field") ? why : "in " + nameOf(member) + ": " + why;
         }
         if (saved instanceof Later later) {
             if (layout.isRecord) {

@@ -122,6 +122,11 @@ public final class ChildTypes {
         return Optional.ofNullable(factories.get(type)).flatMap(ChildFactory::childClass);
     }
 
+    /** The class for the type with which the name of an entity begins; null when this node does not know it. */
+    public @Nullable Class<?> classOfEntity(String name) {
+        return classOf(name.substring(0, Math.max(0, name.indexOf(':')))).orElse(null);
+    }
+
     public boolean knows(String type) {
         return factories.containsKey(type);
     }

@@ -361,7 +361,8 @@ public final class MessageHints {
 
     private void note(StoredMessage message, MessageFailure failure) {
         if (table.fail(message, failure, MessageTable.ANY_INCARNATION)) {
-            host.messageFailed(MessageContent.describe(message, failure, types.codec()));
+            host.messageFailed(
+                    MessageContent.describe(message, failure, types.codec(), types.classOfEntity(message.receiver())));
         }
     }
 }

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
  * format is then {@link #TWO}, the length of the newest state, the newest state, the other state.
  *
  * @param newest the state that was captured last
- * @param other the last state of another version; null when there is none
+ * @param other the last state of another version, or for a durable child only that version; null when there is none
  */
 public record CapturedState(byte[] newest, byte @Nullable [] other) {
 
@@ -76,9 +76,19 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
                 .array();
     }
 
-    /** The state whose version differs from the given one; null when there is none. */
-    public byte @Nullable [] otherThan(int version) {
-        return versionOf(newest) == version ? other : newest;
+    /**
+     * What to save beside the states of this version; null when there was no other version. A durable child never goes back
+     * to an older state, so it keeps only that state's version. This still tells a node after a rollback to refuse a newer
+     * state that does not fit its classes, instead of passing it to {@code upgradeState}.
+     */
+    public byte @Nullable [] otherThan(int version, boolean durable) {
+        byte[] state = versionOf(newest) == version ? other : newest;
+        return state != null && durable ? Arrays.copyOf(state, Integer.BYTES) : state;
+    }
+
+    /** The other state, unless only its version was kept. */
+    public byte @Nullable [] fallback() {
+        return other != null && other.length > Integer.BYTES ? other : null;
     }
 
     public static int versionOf(byte[] state) {

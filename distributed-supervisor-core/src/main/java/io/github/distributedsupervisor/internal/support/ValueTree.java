@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.operations.StateNode.Kind;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -73,6 +74,28 @@ public final class ValueTree {
         return new ValueTree(codec).node("", value);
     }
 
+    /**
+     * The tree of the arguments of a message.
+     *
+     * @param declarations its method in each class and interface that declares it; empty when the method is not known
+     */
+    public static StateNode ofArguments(@Nullable Object[] arguments, List<Method> declarations, MessageCodec codec) {
+        ValueTree tree = new ValueTree(codec);
+        List<StateNode> parts = IntStream.range(0, arguments.length)
+                .mapToObj(i -> tree.argument(i, arguments[i], declarations))
+                .toList();
+        return new StateNode("", Kind.OBJECT, typeOf(arguments), "", parts, 0);
+    }
+
+    private StateNode argument(int position, @Nullable Object value, List<Method> declarations) {
+        if (declarations.isEmpty()) {
+            return withheld(index(position), Kind.UNKNOWN);
+        }
+        boolean marked = declarations.stream()
+                .anyMatch(method -> method.getParameters()[position].isAnnotationPresent(Sensitive.class));
+        return marked ? withheld(index(position), Kind.HIDDEN) : node(index(position), value);
+    }
+
     /** The tree in one line, in the style of a record. */
     public static String lineOf(StateNode node) {
         return switch (node.kind()) {
@@ -99,7 +122,7 @@ public final class ValueTree {
             return new StateNode(name, Kind.VALUE, "", "null", List.of(), 0);
         }
         Class<?> today = value instanceof SavedObject saved ? classOf(saved) : value.getClass();
-        if (today != null && isSensitive(today)) {
+        if (today != null && SensitiveMarks.isOn(today)) {
             return withheld(name, Kind.HIDDEN);
         }
         String type = typeOf(value);
@@ -125,13 +148,6 @@ public final class ValueTree {
     private StateNode withheld(String name, Kind why) {
         nodes++;
         return new StateNode(name, why, "", "", List.of(), 0);
-    }
-
-    private static boolean isSensitive(@Nullable Class<?> type) {
-        return type != null
-                && (type.isAnnotationPresent(Sensitive.class)
-                        || isSensitive(type.getSuperclass())
-                        || Stream.of(type.getInterfaces()).anyMatch(ValueTree::isSensitive));
     }
 
     // ---- simple values
@@ -215,12 +231,8 @@ public final class ValueTree {
         return fields;
     }
 
-    private static boolean isSensitive(Field field) {
-        return field.isAnnotationPresent(Sensitive.class) || isSensitive(field.getType());
-    }
-
     private StateNode node(Field field, Object owner) {
-        if (isSensitive(field)) {
+        if (SensitiveMarks.isOn(field)) {
             return withheld(field.getName(), Kind.HIDDEN);
         }
         try {
@@ -294,7 +306,7 @@ public final class ValueTree {
         List<Field> successors = fieldsOf(today).stream()
                 .filter(field -> namesOf(today, field).contains(name.replace("super.", "")))
                 .toList();
-        if (successors.stream().anyMatch(ValueTree::isSensitive)) {
+        if (successors.stream().anyMatch(SensitiveMarks::isOn)) {
             return withheld(name, Kind.HIDDEN);
         }
         boolean isConstant = today.isEnum() && name.equals("name");

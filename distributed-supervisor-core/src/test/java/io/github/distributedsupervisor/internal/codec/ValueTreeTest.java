@@ -219,6 +219,72 @@ class ValueTreeTest {
         assertThat(lineOf(changed(List.of(Colour1.RED), "Colour1", "Colour2"))).isEqualTo("[Colour2[name=RED]]");
     }
 
+    @Sensitive
+    enum Colour3 {
+        BLUE
+    }
+
+    enum Colour4 {
+        @Sensitive
+        BLUE,
+        GREEN
+    }
+
+    record Marked(@Sensitive Object value) {}
+
+    record Unmarked(Object value) {}
+
+    record Badge(Object value) implements Credential {}
+
+    static class Palette extends ArrayList<Object> {}
+
+    @Test
+    void noProblemNamesAConstantThatMayBeSensitive() {
+        Object red = Colour1.RED;
+        List<Decoded> hidden =
+                new ArrayList<>(List.of(changed(red, "Colour1", "Colour3"), changed(red, "Colour1", "Colour4")));
+        Palette serializesItself = new Palette();
+        serializesItself.add(new Unmarked(red));
+        Object arguments = new Object[] {red};
+        for (Object value : List.of(
+                new Marked(red),
+                new Marked(List.of(new Unmarked(red))),
+                new Marked(Map.of(red, 1)),
+                new Badge(red),
+                new Marked(serializesItself),
+                arguments)) {
+            hidden.add(changed(value, "RED", "TAN"));
+        }
+
+        assertThat(hidden)
+                .extracting(Decoded::problem)
+                .allSatisfy(problem -> assertThat(problem)
+                        .contains("Colour", "has no constant")
+                        .doesNotContain("RED", "TAN"));
+        assertThat(changed(new Unmarked(red), "RED", "TAN").problem()).contains("has no constant TAN");
+    }
+
+    @Test
+    void oneMarkedConstantHidesAllOfItsEnum() {
+        assertThat(lineOf(List.of(Colour4.BLUE, Colour4.GREEN))).isEqualTo("[(hidden), (hidden)]");
+    }
+
+    /** Kotlin compiles {@code class Wallet(val coins: Int, @Sensitive val card: String)} like this. */
+    static class Wallet {
+        final int coins;
+        final String card;
+
+        Wallet(int coins, @Sensitive String card) {
+            this.coins = coins;
+            this.card = card;
+        }
+    }
+
+    @Test
+    void aMarkedParameterOfAConstructorHidesItsField() {
+        assertThat(lineOf(new Wallet(3, SECRET))).isEqualTo("Wallet[coins=3, card=(hidden)]");
+    }
+
     @Test
     void aDroppedFieldIsAProblemOfWhichNoListenerHears() {
         List<String> reported = new ArrayList<>();

@@ -32,6 +32,8 @@ final class Carts {
 
         void pay(Content content);
 
+        void charge(int cents, @Sensitive String card, String code);
+
         void remindIn(Duration delay);
 
         Content content();
@@ -77,6 +79,11 @@ final class Carts {
         }
 
         @Override
+        public void charge(int cents, String card, @Sensitive String code) {
+            crash("no payments today");
+        }
+
+        @Override
         public void remindIn(Duration delay) {
             context.remind("later", delay);
         }
@@ -107,6 +114,30 @@ final class Carts {
     @Durable(transactional = true)
     @SupervisedChild(value = "order", onDemand = true)
     static class OrderChild extends Base {}
+
+    /** Its second version keeps no card. */
+    @Durable
+    @SupervisedChild("wallet")
+    static class WalletChild extends Base {
+        static volatile int deployed = 1;
+        private final int version = deployed;
+
+        @Override
+        public int stateVersion() {
+            return version;
+        }
+
+        @Override
+        public Content upgradeState(Object state, int from) {
+            return state instanceof Content old
+                    ? new Content(old.items(), old.address(), "")
+                    : new Content(List.of(), "", "");
+        }
+    }
+
+    @Durable(transactional = true)
+    @SupervisedChild("purse")
+    static class PurseChild extends WalletChild {}
 
     /** Saves its state only when it stops. */
     @SupervisedChild("plain")

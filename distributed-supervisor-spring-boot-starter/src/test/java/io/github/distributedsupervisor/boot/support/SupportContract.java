@@ -417,6 +417,47 @@ abstract class SupportContract {
         }
     }
 
+    // ---- personal data
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wallet", "purse"})
+    void aDurableChildKeepsNothingOfItsEarlierStateVersion(String type) {
+        Carts.WalletChild.deployed = 1;
+        Cart cart = asleep(spec(type));
+        assertThat(row()).contains("4111-1111");
+
+        Carts.WalletChild.deployed = 2;
+        cart.add("book");
+
+        assertThat(row()).contains("book").doesNotContain("4111-1111");
+
+        // after a rollback, upgradeState must not discard a newer state that today's classes cannot take
+        awaitStatus(ChildStatus.PASSIVE);
+        changeRow(row -> row.replace("Carts$Content", "Carts$Unknown"));
+        Carts.WalletChild.deployed = 1;
+        await().until(() -> state().problem() != null);
+        supervisor.cast(name, "wake up");
+        awaitStatus(ChildStatus.QUARANTINED);
+        assertThat(row()).contains("book");
+
+        operations.replaceState(name, state().version(), new Content(List.of("pen"), "", ""));
+        assertThat(row()).contains("pen").doesNotContain("book");
+        operations.purge(name);
+    }
+
+    @Test
+    void aFailedMessageHidesItsMarkedParameters() {
+        name = "order:" + id;
+        supervisor.messages().to("order", id, Cart.class).charge(250, "4111-1111", "987");
+        try {
+            await().until(() -> operations.messages().backlog().deadLetters() == 1);
+
+            assertThat(operations.messages().failed(1).get(0).arguments()).isEqualTo("[250, (hidden), (hidden)]");
+        } finally {
+            operations.purge(name);
+        }
+    }
+
     // ---- purging
 
     @ParameterizedTest
