@@ -29,7 +29,10 @@ public enum Defaults {
      */
     V0_4("v0.4"),
 
-    /** Recommended. It includes {@link #V0_4}. */
+    /**
+     * Recommended. In addition to {@link #V0_4}, the time of the cluster catches up when the clocks of a node and of the
+     * database are both ahead of it, as after the machines were suspended.
+     */
     V0_5("v0.5");
 
     private final String text;

@@ -58,7 +58,8 @@ public interface ChildStore {
     /**
      * Reads the clock of the store's server. A node that finds no cluster begins with this time instead of its own, so
      * that a wrong clock on its machine lets no receipt or child expire early. Called while the supervisor is built,
-     * which fails if this method keeps failing.
+     * which fails if this method keeps failing. It is also called regularly afterwards, to notice when the time of the
+     * cluster has fallen behind.
      *
      * @return empty, which is the default, if the store has no clock of its own
      */

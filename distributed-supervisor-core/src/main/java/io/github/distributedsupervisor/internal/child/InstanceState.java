@@ -45,7 +45,7 @@ final class InstanceState {
     /** Gives a new instance what its record has saved. */
     void continueFrom(byte @Nullable [] saved) throws Exception {
         if (saved != null && Receipts.areIn(saved)) {
-            receipts = Receipts.of(saved, services.time().epochMillis());
+            receipts = Receipts.of(saved, services.time().receiptMillis());
         }
         byte[] state = Receipts.stateIn(saved);
         if (state != null && child.get() instanceof Stateful<?> stateful) {
@@ -202,7 +202,7 @@ final class InstanceState {
 
     private void pruneReceipts() {
         if (receipts != null) {
-            receipts.prune(services.time().epochMillis());
+            receipts.prune(services.time().receiptMillis());
         }
     }
 

@@ -126,7 +126,7 @@ final class OnceCalls {
         long now = services.time().epochMillis();
         long deadline = number == null ? now : now + delivery.envelope().remainingMillis();
         Receipts receipts = state.receipts();
-        receipts.prune(now);
+        receipts.prune(services.time().receiptMillis());
         if (number != null && !call.id().isKey()) {
             receipts.heardFrom(number.sender(), number.lowestOpen(), deadline + OnceMethod.SHORTEST.toMillis());
         }

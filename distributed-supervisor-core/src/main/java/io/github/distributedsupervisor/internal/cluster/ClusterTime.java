@@ -5,16 +5,23 @@ import io.github.distributedsupervisor.internal.support.Time;
 /**
  * The common time of all nodes. Times in records use it, so they do not depend on the clocks of the machines. The first
  * node starts with the clock of the store, or without one with its own. A node that joins takes over the time of the others. From then on, the time of a node
- * follows its monotonic clock. It is set forward when another node is ahead, but never back. Any thread.
+ * follows its monotonic clock. It is set forward when another node is ahead or {@link ClockWatch} finds it late, but never
+ * back. Any thread.
  */
 public class ClusterTime implements Time {
 
     private static final long JUMP_MILLIS = 60_000;
 
+    /** For how long a caller may still retry a call from before a jump. */
+    private static final long RETRIES_MILLIS = 600_000;
+
     private final Time clock;
     private volatile long differenceMillis;
     private boolean fixed;
     private volatile long jumpedMillis;
+
+    /** By how much the time has recently jumped while this node took part. */
+    private volatile long skippedMillis;
 
     /** @param correctionMillis by how much the clock of the store is ahead of {@code clock}, which is that of this machine */
     public ClusterTime(Time clock, long correctionMillis) {
@@ -38,6 +45,15 @@ public class ClusterTime implements Time {
         return clock.nanos();
     }
 
+    @Override
+    public long receiptMillis() {
+        return epochMillis() - recentlySkipped(); // in this order, because a jump writes them in the other
+    }
+
+    private long recentlySkipped() {
+        return steadyMillis() < RETRIES_MILLIS ? skippedMillis : 0;
+    }
+
     /** For how long this node has seen the time pass without a jump. */
     public long steadyMillis() {
         return clock.millis() - jumpedMillis;
@@ -48,12 +64,23 @@ public class ClusterTime implements Time {
         // both times are rounded down to milliseconds; without the -1, two nodes would set each other forward for ever
         long difference = theirs - clock.millis() - 1;
         if (!fixed || difference > differenceMillis) {
-            if (difference - differenceMillis > JUMP_MILLIS) {
-                jumpedMillis = clock.millis();
-            }
-            differenceMillis = difference;
+            setDifference(difference);
         }
         fixed = true;
+    }
+
+    /** Sets the time forward to a moment that is known to have passed. */
+    synchronized void advanceTo(long epochMillis) {
+        setDifference(Math.max(differenceMillis, epochMillis - clock.millis()));
+    }
+
+    private void setDifference(long difference) {
+        long jump = difference - differenceMillis;
+        if (jump > JUMP_MILLIS) {
+            skippedMillis = fixed ? recentlySkipped() + jump : 0;
+            jumpedMillis = clock.millis();
+        }
+        differenceMillis = difference;
     }
 
     /** Called when this node begins to take part. From now on its time is never set back. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodeMonitoring;
 import io.github.distributedsupervisor.SupervisorListener;
@@ -19,6 +20,7 @@ import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.client.CoordinatorClient;
 import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.cluster.Authority;
+import io.github.distributedsupervisor.internal.cluster.ClockWatch;
 import io.github.distributedsupervisor.internal.cluster.ClusterTime;
 import io.github.distributedsupervisor.internal.cluster.GuardedPlacement;
 import io.github.distributedsupervisor.internal.cluster.Lease;
@@ -384,6 +386,15 @@ public final class SupervisorAssembly {
         channels.get().start();
         if (plan.bottleneck() != null || plan.store() != null) {
             bottlenecks.watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
+        }
+        if (plan.store() != null) {
+            boolean catchesUp = settings.behaviour().defaults().includes(Defaults.V0_5);
+            new ClockWatch(
+                            time,
+                            plan.store()::readClock,
+                            catchesUp,
+                            () -> threads.control().execute(directory::announceAnew))
+                    .start(threads.ownThread("clock"), settings.sweepInterval().toMillis());
         }
         return supervisor.get();
     }

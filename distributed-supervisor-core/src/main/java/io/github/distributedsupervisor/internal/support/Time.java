@@ -19,6 +19,11 @@ public interface Time {
     /** Milliseconds since 1970; may jump. */
     long epochMillis();
 
+    /** The time by which receipts expire. It follows a jump only later, because the timeouts of their callers do not jump. */
+    default long receiptMillis() {
+        return epochMillis();
+    }
+
     /** Nanoseconds since an arbitrary point in time; never goes back. */
     long nanos();
 
