@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.spi.ChildStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -37,6 +38,9 @@ final class DeclaredChildren {
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
     private static final Duration LOOK_AT_ROLE = Duration.ofMillis(200);
+
+    /** A node reports no further loss of the database for ten seconds after one. */
+    private static final Duration AFTER_UNREPORTED_LOSSES = Duration.ofSeconds(11);
 
     private final DistributedSupervisor supervisor;
     private final ChildDeclarations declarations;
@@ -138,6 +142,36 @@ final class DeclaredChildren {
                 LOGGER.error("Declared child {} cannot start. {}", spec, e.action(), e);
             }
         }
+    }
+
+    /**
+     * Starts those permanent children again whose rows the database has lost. The nodes write back neither a transactional nor
+     * a sleeping child. A child that was terminated has a row for an hour, and stays away. Does not block.
+     */
+    void startLost(ChildStore rows) {
+        for (ChildSpec spec : declarations.specs()) {
+            if (spec.restart() == Restart.PERMANENT) {
+                later(() -> startIfLost(spec, rows), Duration.ZERO);
+                later(() -> startIfLost(spec, rows), AFTER_UNREPORTED_LOSSES);
+            }
+        }
+    }
+
+    private void startIfLost(ChildSpec spec, ChildStore rows) {
+        String name = spec.name().orElseThrow();
+        try {
+            if (!rows.load(List.of(name)).isEmpty()) {
+                return;
+            }
+            if (supervisor.whereis(name).isEmpty()) {
+                LOGGER.info("Declared child {} starts anew, because the database has no row for it", spec);
+                attempt(spec, firstDelay);
+                return;
+            }
+        } catch (RuntimeException e) {
+            LOGGER.debug("Cannot see whether {} is lost", spec, e);
+        }
+        later(() -> startIfLost(spec, rows), firstDelay); // its host has yet to stop it or to write it back
     }
 
     synchronized void stop() {

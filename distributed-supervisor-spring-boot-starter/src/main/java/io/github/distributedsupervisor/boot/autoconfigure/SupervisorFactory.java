@@ -8,22 +8,28 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.StoreWentBackEvent;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
+import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +65,9 @@ class SupervisorFactory {
     private final SupervisorBeans beans;
     private final CallSettings calls;
     private final List<LateListener> listeners = new ArrayList<>();
+
+    /** By the name of their supervisor. */
+    private final Map<String, DeclaredChildren> declared = new ConcurrentHashMap<>();
 
     SupervisorFactory(
             SupervisorProperties first,
@@ -117,12 +126,20 @@ class SupervisorFactory {
         if (!first.supervisors().containsKey(name)) {
             oncePerCluster().ifAvailable(once -> once.registerWith(builder));
         }
-        listen(builder, () -> new EventPublishing(name, publisher));
+        ChildStore store =
+                stores == null ? null : stores.storeOf(hazelcast.getConfig().getClusterName(), name);
+        listen(
+                builder,
+                () -> new EventPublishing(name, event -> {
+                    if (event instanceof StoreWentBackEvent && store != null) {
+                        startLostChildren(name, store);
+                    }
+                    publisher.publishEvent(event);
+                }));
         for (String bean : beans.shared(SupervisorListener.class, name)) {
             listen(builder, () -> beanFactory.getBean(bean, SupervisorListener.class));
         }
-        builder.store(
-                stores == null ? null : stores.storeOf(hazelcast.getConfig().getClusterName(), name));
+        builder.store(store);
         builder.codec(beanFactory.getBeanProvider(MessageCodec.class).getIfAvailable())
                 .joinLater();
         ClassLoader classLoader = beanFactory.getBeanClassLoader();
@@ -134,6 +151,16 @@ class SupervisorFactory {
                 .sorted(AnnotationAwareOrderComparator.INSTANCE)
                 .forEach(customizer -> customizer.customize(builder));
         return builder.build();
+    }
+
+    /** With the records in memory, the nodes write all of them back, so no child is lost. */
+    private void startLostChildren(String supervisor, ChildStore store) {
+        DeclaredChildren children = declared.get(supervisor);
+        if (children != null
+                && store instanceof JdbcClusterDatabase database
+                && database.records() == RecordPlace.DATABASE) {
+            children.startLost(store);
+        }
     }
 
     /** Registers a listener that is created when the context is ready, so the supervisor can be injected into it. */
@@ -180,6 +207,9 @@ class SupervisorFactory {
                         propertiesOf(bean).drainTimeout())));
         if (first.cluster().type() == ClusterType.DATABASE) {
             running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
+            // a mock in the tests of an application has no name
+            running.forEach(
+                    each -> declared.put(String.valueOf(each.supervisor().name()), each.declaredChildren()));
         }
         return running;
     }
