@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * crashes, started on another node when its node dies, and moved with its state when nodes join or leave. Every node
  * can reach it by name.
  *
- * <p><b>One instance.</b> When a network failure splits the cluster, each part runs its own instance of every child
- * until the parts are connected again. With a {@link Quorum}, only a part with enough nodes runs children.
+ * <p><b>One instance.</b> In the recommended set-up, {@code cluster.type: database} in the starter, the database lets only
+ * one side of a network partition run children. With a {@link Quorum} instead, only a side with enough nodes runs them.
+ * With neither, each side runs its own instance of every child until the sides are connected again.
  *
  * <p><b>Delivery.</b> A message is executed at most once, unless its method has {@link Once} or a {@link RequestKey}.
  * Messages from one thread to one child arrive in the order in
@@ -281,8 +282,9 @@ public interface DistributedSupervisor extends AutoCloseable {
     /**
      * Sends a message to {@link Child#onCast} without waiting.
      *
-     * <p>The message is dropped when there is no such child, or when the child has not begun to handle it within 30
-     * seconds. It can also be lost when the node of the child dies. The sender is not told, but {@link
+     * <p>The message is dropped when there is no such child, or when it has not reached the child's mailbox within 30
+     * seconds. In the mailbox it does not expire, except with {@link Defaults#V0_2} or the setting {@code expire-casts}.
+     * It can also be lost when the node of the child dies. The sender is not told, but {@link
      * SupervisorStatistics#droppedMessages} counts the dropped messages.
      *
      * @param name the name

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param items the children; may be fewer than the limit, because some stopped in the meantime
  * @param after pass this unchanged to {@link ChildQuery#after(String)} to get the next page; null when this is the last
  *     page
- * @param total how many children match in total, on the nodes that answered. With {@code cluster.records: database}, the
+ * @param total how many children match in total, on the nodes that answered. With the records in the database, the
  *     number of sleeping children lags, and a search for a text counts at most 100,000 of them
  * @param unreachable names of the nodes that did not answer in time, or "the database"; their children are missing
  */

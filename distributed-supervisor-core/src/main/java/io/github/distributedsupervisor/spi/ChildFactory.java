@@ -119,7 +119,7 @@ public interface ChildFactory {
     }
 
     /**
-     * Whether these children act only in {@link Child#onSchedule}. With {@code cluster.records: database}, each run then begins
+     * Whether these children act only in {@link Child#onSchedule}. With the records in the database, each run then begins
      * only after the database has noted it, and between two runs another node takes over without waiting for the lease of a
      * lost one. Runs still never overlap, but <b>two instances can exist for some seconds</b>, and none runs while the
      * database is down. Called once.

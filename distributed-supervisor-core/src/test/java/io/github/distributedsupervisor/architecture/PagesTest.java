@@ -71,6 +71,29 @@ class PagesTest {
     }
 
     @Test
+    void classesOfTheDesignPagesExist() throws IOException {
+        Set<String> classes = classes();
+        Set<String> ofOthers = Set.of(
+                "Error",
+                "EventSource",
+                "Integer",
+                "Long",
+                "MapStore",
+                "OutOfMemoryError",
+                "Publisher",
+                "TransactionSynchronization",
+                "UnifiedProtocolEncoder");
+
+        for (Path page : pages()) {
+            if (page.startsWith(ROOT.resolve("docs/design"))) {
+                assertThat(find(CLASS, page).filter(name -> !classes.contains(name) && !ofOthers.contains(name)))
+                        .as("missing classes in %s", page)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
     void quotedMessagesExist() throws IOException {
         StringBuilder shipped = new StringBuilder();
         for (Path source : sources()) {
