@@ -92,7 +92,10 @@ final class ProbedMessages {
                 List<@Nullable Object> copies = Collections.unmodifiableList(
                         Arrays.asList((Object[]) Objects.requireNonNull(codec.decode(arguments))));
                 SentMessage message = new SentMessage(type, id, method.getName(), copies, delay);
-                ofTurn.add(() -> MemoryTransactions.whenTurnCommits(() -> sent.add(message)));
+                Runnable commit = () -> sent.add(message);
+                if (!MemoryTransactions.whenTurnCommits(commit)) {
+                    ofTurn.add(() -> MemoryTransactions.whenTurnCommits(commit));
+                }
             });
         }
     }
