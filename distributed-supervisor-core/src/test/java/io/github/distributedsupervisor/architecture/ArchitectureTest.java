@@ -185,14 +185,11 @@ class ArchitectureTest {
     /** All other classes use {@code LogText.logger}, which escapes what they log. */
     @Test
     void onlyLogTextHasAPlainLogger() {
-        List<String> pending = List.of("MessageHandling", "TransactionalCommits");
-
         assertThat(CORE.stream()
                         .flatMap(type -> type.getMethodCallsFromSelf().stream())
                         .filter(call -> call.getTargetOwner().getSimpleName().matches("LoggerFactory|LogFactory"))
                         .map(call -> call.getOriginOwner().getSimpleName()))
-                .hasSameElementsAs(
-                        Stream.concat(Stream.of("LogText"), pending.stream()).toList());
+                .containsOnly("LogText");
     }
 
     /** Also fails for a class that is listed already. */

@@ -104,15 +104,11 @@ class ArchitectureTest {
     /** All other classes use {@code LogText.logger}, which escapes what they log. */
     @Test
     void onlyTheStartSummaryHasAPlainLogger() {
-        List<String> pending =
-                List.of("AfterTransaction", "ChildProxy", "OutsideSql", "TransactionManagers", "TurnTransaction");
-
         assertThat(STARTER.stream()
                         .flatMap(type -> type.getMethodCallsFromSelf().stream())
                         .filter(call -> call.getTargetOwner().getSimpleName().matches("LoggerFactory|LogFactory"))
                         .map(call -> call.getOriginOwner().getSimpleName()))
-                .hasSameElementsAs(Stream.concat(Stream.of("StartSummary"), pending.stream())
-                        .toList());
+                .containsOnly("StartSummary");
     }
 
     @Test

@@ -125,9 +125,4 @@ public record MessageContent(UUID key, String signature, Map<String, String> hea
                 failure.cause(),
                 Instant.ofEpochMilli(message.dueSince()));
     }
-
-    /** Shows no argument. Pending: goes when {@code MessageDelivery} passes the class of its child. */
-    public static FailedMessage describe(StoredMessage message, MessageFailure failure, MessageCodec codec) {
-        return describe(message, failure, codec, null);
-    }
 }

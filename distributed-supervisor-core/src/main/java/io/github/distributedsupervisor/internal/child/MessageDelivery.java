@@ -239,7 +239,13 @@ final class MessageDelivery implements Work {
     private void note(MessageFailure noted) {
         boolean saved = save(noted);
         if (saved) {
-            parts.owner().owner().messageFailed(MessageContent.describe(message, noted, services.codec()));
+            parts.owner()
+                    .owner()
+                    .messageFailed(MessageContent.describe(
+                            message,
+                            noted,
+                            services.codec(),
+                            parts.child().classOf(parts.child().get())));
         }
         if (saved && noted.status() == FailedMessage.Status.REFUSED) {
             inbox.handled();

@@ -21,12 +21,11 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes the work for messages: finds their methods, and turns results into replies. Used on the child's thread only. */
 final class MessageHandling {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MessageHandling.class);
+    private static final Logger LOG = LogText.logger(MessageHandling.class);
 
     private static final Method ON_CALL = ChildMethods.ofChild("onCall", Object.class);
     private static final Method ON_CAST = ChildMethods.ofChild("onCast", Object.class);
@@ -156,7 +155,7 @@ final class MessageHandling {
                 return read;
             } catch (Throwable e) {
                 parts.ending().reportIfFatal(e);
-                LOG.warn("child '{}' cannot read a message: {}", child.name, LogText.of(FailureText.summaryOf(e)));
+                LOG.warn("child '{}' cannot read a message: {}", child.name, FailureText.summaryOf(e));
                 delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
                 return null;
             }
@@ -252,7 +251,7 @@ final class MessageHandling {
                 LOG.warn(
                         "child '{}' threw an exception while it handled a message that needs no answer",
                         child.name,
-                        LogText.of(thrown));
+                        thrown);
             }
             if (!envelope.kind().isAnswered()) {
                 return;

@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The transaction of one turn, from its beginning to its outcome. The advice of the method may run before and after it, and
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionOfTurn {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionOfTurn.class);
+    private static final Logger LOG = LogText.logger(TransactionOfTurn.class);
 
     /** How long an open transaction waits for a change that the host has begun during its method. */
     private static final long HOST_MILLIS = 2_000;
@@ -91,10 +90,7 @@ final class TransactionOfTurn {
             return completed(boundary.call(parts.child().get(), withAdvice, method -> around(method, turn)));
         } catch (Throwable e) {
             if (result == Result.COMMITTED && thrown == null && !turn.hasCaller()) {
-                LOG.warn(
-                        "advice has failed after a transaction of child '{}' had committed",
-                        parts.name(),
-                        LogText.of(e));
+                LOG.warn("advice has failed after a transaction of child '{}' had committed", parts.name(), e);
             }
             throw e;
         } finally {
@@ -233,10 +229,7 @@ final class TransactionOfTurn {
                     throw e;
                 }
                 parts.ending().reportIfFatal(e);
-                LOG.warn(
-                        "a callback has failed after a transaction of child '{}' had committed",
-                        parts.name(),
-                        LogText.of(e));
+                LOG.warn("a callback has failed after a transaction of child '{}' had committed", parts.name(), e);
             }
         }
 

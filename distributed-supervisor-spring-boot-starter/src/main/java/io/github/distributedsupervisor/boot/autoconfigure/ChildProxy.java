@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Method;
@@ -23,7 +24,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -41,7 +41,7 @@ import org.springframework.util.ClassUtils;
  */
 final class ChildProxy implements MethodInterceptor {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ChildProxy.class);
+    private static final Logger LOGGER = LogText.logger(ChildProxy.class);
     private static final String CALL = ChildProxy.class.getName();
     private static final Set<String> OF_SUPERVISOR = Stream.concat(
                     Stream.of("onStart", "onStop", "onSchedule"),

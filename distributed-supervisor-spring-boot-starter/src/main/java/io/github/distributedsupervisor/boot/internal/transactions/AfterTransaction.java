@@ -1,15 +1,15 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The actions that wait for the end of a turn's transaction on this thread. Can be loaded without Spring's transactions. */
 public final class AfterTransaction {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(AfterTransaction.class);
+    private static final Logger LOGGER = LogText.logger(AfterTransaction.class);
     private static final ThreadLocal<@Nullable AfterTransaction> CURRENT = new ThreadLocal<>();
 
     private final List<Runnable> ifCommitted = new ArrayList<>(0);

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class OutsideSql {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(OutsideSql.class);
+    private static final Logger LOGGER = LogText.logger(OutsideSql.class);
 
     @SuppressWarnings("ThreadLocalUsage") // one for each application, and emptied after each turn
     private final ThreadLocal<@Nullable Watch> watches = new ThreadLocal<>();

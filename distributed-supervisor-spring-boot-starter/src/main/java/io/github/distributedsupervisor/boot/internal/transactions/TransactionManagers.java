@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
 import java.util.IdentityHashMap;
@@ -15,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
@@ -34,7 +34,7 @@ import org.springframework.util.StringUtils;
 /** Finds transaction managers as Spring does, and accepts only those whose transactions can write the rows of the children. */
 public final class TransactionManagers {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(TransactionManagers.class);
+    private static final Logger LOGGER = LogText.logger(TransactionManagers.class);
     private static final String HANDLING_MODE = "hibernate.connection.handling_mode";
     private static final Duration LONG_WAIT = Duration.ofSeconds(2);
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -35,7 +35,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class TurnTransaction implements Transaction {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(TurnTransaction.class);
+    private static final Logger LOGGER = LogText.logger(TurnTransaction.class);
     private static final ThreadLocal<@Nullable TurnTransaction> CURRENT = new ThreadLocal<>();
 
     /** How long a transaction without a timeout may be idle, and how long the node waits for the answer to a commit. */
