@@ -1,0 +1,55 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.Once;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
+import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import reactor.core.publisher.Flux;
+
+/** The ways to make a child attempt the current step of its {@link Script}, and to look at it. */
+interface Actor {
+
+    /** The first element of each stream. */
+    String OPEN = "open";
+
+    /** The reminder that attempts a step. */
+    String DUE = "due";
+
+    record View(List<String> state, List<String> reminders) {}
+
+    /** An event, which reaches all children of a type on its node. */
+    record Signal(String type, String id) {}
+
+    void call() throws ListedException, CheckedException;
+
+    @Once
+    void once() throws ListedException, CheckedException;
+
+    void keyed(@RequestKey String key) throws ListedException, CheckedException;
+
+    CompletableFuture<Void> callLater() throws ListedException;
+
+    @Once
+    CompletableFuture<Void> onceLater() throws ListedException;
+
+    CompletableFuture<Void> keyedLater(@RequestKey String key) throws ListedException;
+
+    @Once
+    CompletableFuture<Void> add(String mark);
+
+    void setReminder();
+
+    void setTimer();
+
+    void consume();
+
+    Flux<String> untilCancelled();
+
+    Flux<String> elements();
+
+    void completeElements();
+
+    View view();
+}

@@ -1,0 +1,122 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.programs.Step.Callback;
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The code of the application for one attempt of a step: it makes the effects in their places, and ends as the step says. */
+final class Attempt {
+
+    static class ListedException extends RuntimeException {}
+
+    static class CheckedException extends Exception {}
+
+    private final Script script;
+    private final Script.Cue cue;
+    private final int number;
+    private final JdbcTemplate jdbc;
+    private final DistributedSupervisor supervisor;
+    private final BiConsumer<Effect, String> child;
+
+    /** The child makes the effects that only it can have. */
+    Attempt(Script script, JdbcTemplate jdbc, DistributedSupervisor supervisor, BiConsumer<Effect, String> child) {
+        this.script = script;
+        this.cue = script.cue;
+        this.number = cue.attempts.incrementAndGet();
+        this.jdbc = jdbc;
+        this.supervisor = supervisor;
+        this.child = child;
+    }
+
+    static RuntimeException deadlock() {
+        return new CannotAcquireLockException("deadlock", new SQLException("deadlock", "40P01"));
+    }
+
+    void run() throws CheckedException {
+        makeEffects(Callback.METHOD);
+        if (cue.step.callback() != Callback.METHOD) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    makeEffects(Callback.BEFORE_COMMIT);
+                }
+
+                @Override
+                public void afterCommit() {
+                    makeEffects(Callback.AFTER_COMMIT);
+                }
+            });
+        }
+        end();
+    }
+
+    void runAsLambda() {
+        makeEffects(Callback.METHOD);
+        endUnchecked();
+    }
+
+    CompletableFuture<Void> runAsFuture() {
+        makeEffects(Callback.METHOD);
+        return cue.called.thenRunAsync(
+                () -> {
+                    makeEffects(Callback.THEN_RUN);
+                    endUnchecked();
+                },
+                task -> new Thread(task, "program-stage").start());
+    }
+
+    private void makeEffects(Callback here) {
+        Step step = cue.step;
+        String mark = step.id() + "." + number;
+        for (Effect effect : Effect.values()) {
+            if (step.has(effect) && here == (step.callback().makes(effect) ? step.callback() : Callback.METHOD)) {
+                switch (effect) {
+                    case SQL -> Stage.insert(jdbc, script.id, Aspect.ROWS, mark);
+                    case SEND -> send(mark);
+                    default -> child.accept(effect, mark);
+                }
+            }
+        }
+    }
+
+    private void send(String mark) {
+        try {
+            supervisor
+                    .messages()
+                    .to("receiver", script.receiver(), Stage.Receiver.class)
+                    .receive(script.id, mark);
+        } catch (IllegalStateException e) {
+            cue.sendRefused = true;
+        }
+    }
+
+    private void end() throws CheckedException {
+        switch (number == 1 ? cue.step.ending() : Ending.RESULT) {
+            case RESULT -> {}
+            case LISTED_EXCEPTION -> throw new ListedException();
+            case CHECKED_EXCEPTION -> throw new CheckedException();
+            case CRASH -> throw new ArithmeticException("as the program says");
+            case RETRY_LATER -> throw new RetryLaterException("as the program says");
+            case CONFLICT -> throw deadlock();
+            case FAILED_COMMIT -> RefusedCommits.refuseCurrent();
+        }
+    }
+
+    private void endUnchecked() {
+        try {
+            end();
+        } catch (CheckedException e) {
+            throw new CompletionException(e);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import static io.github.distributedsupervisor.boot.programs.ClusterRunner.until;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
+import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.boot.programs.Step.Then;
+import io.github.distributedsupervisor.boot.programs.Step.Work;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.operations.SavedState;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Takes the steps of a program on a new child. A child takes one turn at a time, so work that has begun is over when a later
+ * call is answered. No wait depends on what the model expects.
+ */
+final class ChildSubject implements ClusterRunner.Subject {
+
+    private final ClusterRunner runner;
+    private final DistributedSupervisor supervisor;
+    private final Kind kind;
+    private final Script script;
+    private final String name;
+    private final Actor actor;
+
+    ChildSubject(ClusterRunner runner, Kind kind, Script script) {
+        this.runner = runner;
+        this.supervisor = runner.cluster.supervisor(0);
+        this.kind = kind;
+        this.script = script;
+        this.name = EntityName.of(kind.name(), script.id);
+        this.actor = supervisor.child(name, Actor.class);
+        Script.RUNNING.put(script.id, script);
+    }
+
+    @Override
+    public void take(Step step, Map<Aspect, Object> seen) {
+        if (step.has(Effect.ELEMENT)) {
+            Viewer viewer = new Viewer(actor.elements());
+            work(step, seen);
+            actor.completeElements();
+            seen.put(Aspect.ELEMENT_SEEN, viewer.awaitEnd().contains(step.id() + ".1"));
+        } else {
+            work(step, seen);
+        }
+        switch (step.then()) {
+            case STAY -> {}
+            case SLEEP -> sleepAfter(step);
+            case MOVE -> {
+                actor.view();
+                runner.moveAway(name, script.node);
+            }
+        }
+        Actor.View view = actor.view();
+        seen.put(Aspect.STATE, view.state());
+        seen.put(Aspect.REMINDERS, view.reminders());
+        if (step.ending() != Ending.RESULT) {
+            seen.put(Aspect.CRASHES, ofOtherNode().child(name).orElseThrow().restartsInWindow());
+        }
+    }
+
+    /** No call follows successful work, because it would save what that has left unsaved. */
+    private void sleepAfter(Step step) {
+        if (step.ending() != Ending.RESULT) {
+            actor.view(); // or the sleep could overtake the restart
+        }
+        script.allowSleep();
+        until("the child sleeps", () -> script.rests);
+        script.forbidSleep();
+    }
+
+    /** Returns when the last attempt has at least begun, unless the move of the step causes it. */
+    private void work(Step step, Map<Aspect, Object> seen) {
+        switch (step.work()) {
+            case CALL, ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> {
+                seen.put(Aspect.ANSWER, answerTo(step));
+                if (!kind.isPlain()) {
+                    seen.put(Aspect.SAVED_AT_ANSWER, savedState());
+                }
+            }
+            case MESSAGE, KEYED_MESSAGE -> {
+                send(step);
+                runner.awaitMessages(name);
+                seen.put(Aspect.SET_ASIDE, runner.discardRefused(name));
+            }
+            case CAST -> begin(() -> supervisor.cast(name, "go"));
+            case EVENT -> begin(this::publish);
+            case TIMER -> begin(actor::setTimer);
+            case CONSUME -> begin(actor::consume);
+            case REMINDER -> {
+                begin(actor::setReminder);
+                until("the reminder is done", () -> !actor.view().reminders().contains(Actor.DUE));
+            }
+            case CANCELLATION -> {
+                Viewer viewer = new Viewer(actor.untilCancelled());
+                if (step.then() != Then.MOVE) {
+                    begin(viewer::cancel);
+                }
+            }
+            case PERIODIC -> {
+                begin(actor::view);
+                actor.view();
+                Stage.awaitSchedulers(runner.cluster); // a new instance may have planned another run
+                actor.view();
+                script.cue = new Script.Cue(Step.of(0, Work.CALL)); // the runs of later instances do nothing
+            }
+            case JOB -> throw new IllegalArgumentException("a child is no job");
+        }
+    }
+
+    /** The row of a child that has terminated itself keeps an earlier state until the instance has stopped. */
+    private Object savedState() {
+        return ofOtherNode()
+                .state(name)
+                .filter(saved -> saved.status() != ChildStatus.STOPPING)
+                .map(SavedState::value)
+                .orElse(List.of());
+    }
+
+    /** That node reads the row. The host would answer from a copy, which follows a moment later. */
+    private SupervisorOperations ofOtherNode() {
+        return runner.cluster.supervisor(1 - host()).operations();
+    }
+
+    private int host() {
+        return runner.cluster.node(0).name().equals(script.node) ? 0 : 1;
+    }
+
+    private void begin(Runnable trigger) {
+        trigger.run();
+        until("the work begins", () -> script.cue.attempts.get() > 0);
+    }
+
+    private void publish() {
+        actor.view(); // an event starts no child
+        runner.cluster.node(host()).applicationContext().publishEvent(new Actor.Signal(kind.name(), script.id));
+    }
+
+    private void send(Step step) {
+        try {
+            invoke(supervisor.messages().to(kind.name(), script.id, Actor.class), step);
+        } catch (CheckedException e) {
+            throw new IllegalStateException("a send has run the method", e);
+        }
+    }
+
+    private Object answerTo(Step step) {
+        try {
+            if (step.returnsFuture()) {
+                invokeLater(step);
+            } else {
+                invoke(actor, step);
+            }
+            return Ending.RESULT;
+        } catch (CheckedException | RuntimeException e) {
+            return endingOf(e instanceof CompletionException ? e.getCause() : e);
+        }
+    }
+
+    private static void invoke(Actor target, Step step) throws CheckedException {
+        switch (step.work()) {
+            case KEYED_CALL, KEYED_MESSAGE -> target.keyed(step.requestKey());
+            case ONCE_CALL -> target.once();
+            default -> target.call();
+        }
+    }
+
+    private void invokeLater(Step step) {
+        CompletableFuture<Void> answer = switch (step.work()) {
+            case KEYED_CALL -> actor.keyedLater(step.requestKey());
+            case CALL -> actor.callLater();
+            default -> actor.onceLater();
+        };
+        CompletableFuture<Void> next = step.work() == Work.TWO_ONCE_CALLS ? actor.add(step.id() + ".next") : answer;
+        script.cue.called.complete(true);
+        next.join();
+        answer.join();
+    }
+
+    private static Object endingOf(Throwable failure) {
+        if (failure instanceof ListedException) {
+            return Ending.LISTED_EXCEPTION;
+        } else if (failure instanceof CheckedException) {
+            return Ending.CHECKED_EXCEPTION;
+        } else if (failure instanceof RetryLaterException) {
+            return Ending.RETRY_LATER;
+        }
+        return failure instanceof ChildInvocationException remote && remote.crashed()
+                ? Ending.CRASH
+                : failure.toString();
+    }
+
+    @Override
+    public void close() {
+        supervisor.terminateChild(name);
+        Script.RUNNING.remove(script.id);
+    }
+}

@@ -1,0 +1,105 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import io.github.distributedsupervisor.boot.programs.Step.Callback;
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.boot.programs.Step.Then;
+import io.github.distributedsupervisor.boot.programs.Step.Work;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Makes the same small program for the same seed. A choice that is listed several times is more likely. */
+final class Generator {
+
+    private static final List<Integer> LENGTHS = List.of(1, 1, 1, 1, 1, 2, 2, 2, 3, 4);
+    private static final List<Kind> KINDS = allAnd(
+            Kind.values(),
+            Kind.TRANSACTIONAL,
+            Kind.TRANSACTIONAL_ANNOTATED,
+            Kind.TRANSACTIONAL_ANNOTATED,
+            Kind.TRANSACTIONAL_ANNOTATED);
+    private static final List<Ending> ENDINGS = allAnd(Ending.values(), Ending.RESULT, Ending.RESULT, Ending.RESULT);
+    private static final List<Then> THENS = allAnd(Then.values(), Then.STAY, Then.STAY, Then.STAY, Then.STAY);
+
+    private final SplittableRandom random;
+    private final Kind kind;
+    private final List<Step> steps = new ArrayList<>();
+
+    private Generator(long seed) {
+        random = new SplittableRandom(seed);
+        kind = oneOf(KINDS);
+    }
+
+    static Program program(long seed) {
+        Generator generator = new Generator(seed);
+        for (int left = generator.oneOf(LENGTHS); left > 0; left--) {
+            generator.steps.add(generator.step());
+        }
+        return new Program(generator.kind, List.copyOf(generator.steps));
+    }
+
+    private Step step() {
+        int id = steps.size() + 1;
+        Work work = work(id);
+        Set<Effect> effects = EnumSet.noneOf(Effect.class);
+        for (Effect effect : work.effects()) {
+            if (random.nextInt(100) < percentOf(effect)) {
+                effects.add(effect);
+            }
+        }
+        Step step = new Step(
+                id, work, oneOf(List.of("a", "a", "a", "b")), effects, Callback.METHOD, Ending.RESULT, Then.STAY);
+        step = valid(List.of(Callback.values()), step::with);
+        step = valid(ENDINGS, step::with);
+        return valid(THENS, step::with);
+    }
+
+    /** Work often follows work of its own kind, because both share receipts or a queue. */
+    private Work work(int id) {
+        if (steps.isEmpty() && kind.isPeriodic() && random.nextBoolean()) {
+            return Work.PERIODIC;
+        }
+        List<Work> choices = new ArrayList<>(List.of(Work.values()));
+        steps.forEach(earlier -> choices.addAll(Collections.nCopies(3, earlier.work())));
+        return valid(choices, work -> Step.of(id, work)).work();
+    }
+
+    private static int percentOf(Effect effect) {
+        return switch (effect) {
+            case STATE -> 65;
+            case SQL -> 45;
+            case SEND, REMINDER, ELEMENT -> 30;
+            case TERMINATION -> 10;
+        };
+    }
+
+    private <T> Step valid(List<T> choices, Function<T, Step> toStep) {
+        return oneOf(choices.stream()
+                .map(toStep)
+                .filter(next -> new Program(
+                                kind,
+                                Stream.concat(steps.stream(), Stream.of(next)).toList())
+                        .isValid())
+                .toList());
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    @SafeVarargs
+    private static <T> List<T> allAnd(T[] all, T... again) {
+        List<T> choices = new ArrayList<>(List.of(all));
+        for (T each : again) {
+            choices.add(each);
+        }
+        return choices;
+    }
+}

@@ -1,0 +1,111 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import io.github.distributedsupervisor.boot.programs.Step.Callback;
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.boot.programs.Step.Then;
+import io.github.distributedsupervisor.boot.programs.Step.Work;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One child as the manual describes it, without threads, nodes or a database. It applies the {@link Rules} to a few lists. */
+final class Model {
+
+    private final Kind kind;
+    private final List<String> state = new ArrayList<>();
+    private final Set<String> reminders = new TreeSet<>();
+    private final List<String> rows = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
+    private final Map<String, Ending> receipts = new HashMap<>();
+    private List<String> saved = List.of();
+    private int crashes;
+
+    Model(Kind kind) {
+        this.kind = kind;
+    }
+
+    /**
+     * Returns what must be seen after a step. An aspect is missing where nothing is promised.
+     *
+     * @param sendWasRefused counts only for a send from another thread, which the library may either refuse or commit with the turn
+     */
+    Map<Aspect, Object> take(Step step, boolean sendWasRefused) {
+        Map<Aspect, Object> expected = new EnumMap<>(Aspect.class);
+        Ending receipt = step.work().isKeyed() ? receipts.get(step.requestKey()) : null;
+        expected.putAll(Map.of(Aspect.TROUBLE, "none", Aspect.SET_ASIDE, false, Aspect.SEND_REFUSED, false));
+        if (receipt != null) {
+            expected.putAll(Map.of(Aspect.ATTEMPTS, 0, Aspect.ANSWER, receipt, Aspect.ELEMENT_SEEN, false));
+        } else {
+            boolean maySend =
+                    step.callback() == Callback.THEN_RUN ? !sendWasRefused : kind.isTransactional() || kind.isJob();
+            run(step, maySend, expected);
+        }
+        if (step.work() == Work.TWO_ONCE_CALLS) {
+            state.add(step.id() + ".next");
+        }
+        if (!kind.isPlain() || step.then() != Then.STAY) {
+            saved = List.copyOf(state);
+        }
+        expected.put(Aspect.STATE, List.copyOf(state));
+        expected.put(Aspect.SAVED_AT_ANSWER, saved);
+        expected.put(Aspect.REMINDERS, List.copyOf(reminders));
+        expected.put(Aspect.ROWS, List.copyOf(rows));
+        expected.put(Aspect.RECEIVED, List.copyOf(received));
+        expected.put(Aspect.CRASHES, crashes);
+        return expected;
+    }
+
+    private void run(Step step, boolean maySend, Map<Aspect, Object> expected) {
+        Rules first = new Rules(kind, step, step.ending());
+        Rules last = first.isRepeated() ? new Rules(kind, step, Ending.RESULT) : first;
+        attempt(first, step.id() + ".1", maySend);
+        if (first.isRepeated()) {
+            attempt(last, step.id() + ".2", maySend);
+        }
+        if (last.leavesReceipt()) {
+            receipts.put(step.requestKey(), last.answer());
+        }
+        expected.put(Aspect.ATTEMPTS, first.isRepeated() ? 2 : 1);
+        expected.put(Aspect.ANSWER, last.answer());
+        expected.put(Aspect.SET_ASIDE, last.ending() != Ending.RESULT);
+        expected.put(Aspect.SEND_REFUSED, !maySend && last.reaches(Effect.SEND));
+        if (!kind.isPlain() || first.keepsTurn()) { // the elements of a plain child do not wait for the end of its turn
+            expected.put(Aspect.ELEMENT_SEEN, first.keeps(Effect.ELEMENT));
+        }
+    }
+
+    private void attempt(Rules rules, String mark, boolean maySend) {
+        if (rules.keeps(Effect.STATE)) {
+            state.add(mark);
+        }
+        if (rules.keeps(Effect.SQL)) {
+            rows.add(mark);
+        }
+        if (rules.keeps(Effect.SEND) && maySend) {
+            received.add(mark);
+        }
+        if (rules.keeps(Effect.REMINDER)) {
+            reminders.add(mark);
+        }
+        if (rules.countsTowardsQuarantine()) {
+            crashes++;
+        }
+        if (rules.keeps(Effect.TERMINATION)) { // the receipts outlast the child
+            state.clear();
+            reminders.clear();
+            saved = List.of();
+            crashes = 0;
+        } else if (rules.crashes()) {
+            state.clear();
+            state.addAll(saved);
+        } else if (rules.ending() == Ending.FAILED_COMMIT) {
+            saved = List.copyOf(state); // also a plain child continues with the state from before the method
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Step.Then;
+import io.github.distributedsupervisor.boot.programs.Step.Work;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What one child or job is made to do, one step after the other. */
+record Program(Kind kind, List<Step> steps) {
+
+    /** The methods of an annotated child, and those of both jobs, have {@code @Transactional}. */
+    enum Kind {
+        PLAIN,
+        PLAIN_ANNOTATED,
+        DURABLE,
+        DURABLE_ANNOTATED,
+        /** Is annotated, and has a {@code @Scheduled} method. */
+        DURABLE_PERIODIC,
+        TRANSACTIONAL,
+        TRANSACTIONAL_ANNOTATED,
+        TRANSACTIONAL_PERIODIC,
+        JOB,
+        TRANSACTIONAL_JOB;
+
+        boolean isPlain() {
+            return this == PLAIN || this == PLAIN_ANNOTATED;
+        }
+
+        boolean isTransactional() {
+            return name().startsWith("TRANSACTIONAL");
+        }
+
+        boolean isAnnotated() {
+            return this != PLAIN && this != DURABLE && this != TRANSACTIONAL;
+        }
+
+        boolean isPeriodic() {
+            return this == DURABLE_PERIODIC || this == TRANSACTIONAL_PERIODIC;
+        }
+
+        boolean isJob() {
+            return this == JOB || this == TRANSACTIONAL_JOB;
+        }
+    }
+
+    /** Whether Java and the manual allow such an application. */
+    boolean isValid() {
+        return !steps.isEmpty()
+                && steps.stream().allMatch(step -> allowsWork(step) && allowsCallback(step) && allowsEnding(step))
+                && steps.stream().allMatch(step -> step.work().effects().containsAll(step.effects()))
+                && steps.stream().skip(1).noneMatch(step -> step.work() == Work.PERIODIC);
+    }
+
+    private boolean allowsWork(Step step) {
+        if (kind.isJob()) {
+            return step.work() == Work.JOB && step.then() != Then.SLEEP;
+        }
+        return switch (step.work()) {
+            case CALL, CAST, EVENT, REMINDER, TIMER, CONSUME, CANCELLATION -> true;
+            case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> !kind.isPlain();
+            case MESSAGE, KEYED_MESSAGE -> kind.isTransactional();
+            case PERIODIC -> kind.isPeriodic();
+            case JOB -> false;
+        };
+    }
+
+    private boolean allowsCallback(Step step) {
+        return switch (step.callback()) {
+            case METHOD -> true;
+            case BEFORE_COMMIT, AFTER_COMMIT -> step.hasTransactionIn(kind);
+            case THEN_RUN -> step.work().isCall();
+        };
+    }
+
+    private boolean allowsEnding(Step step) {
+        return switch (step.ending()) {
+            case RESULT -> true;
+            case CHECKED_EXCEPTION -> !step.work().isLambda();
+            case FAILED_COMMIT -> step.hasTransactionIn(kind);
+            case LISTED_EXCEPTION, CRASH, RETRY_LATER, CONFLICT -> step.work() != Work.CANCELLATION;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return kind + steps.stream().map(step -> "\n    " + step).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,137 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.github.distributedsupervisor.ChildInfo;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.boot.ChildCrashedEvent;
+import io.github.distributedsupervisor.boot.ChildRestartedEvent;
+import io.github.distributedsupervisor.boot.ChildStoppedEvent;
+import io.github.distributedsupervisor.boot.programs.Accounts.Account;
+import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.operations.HistoryEvent;
+import io.github.distributedsupervisor.test.SupervisorCluster;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * What operators see of three rollbacks and then one real crash. The reports of that crash and of the termination come last, so
+ * nothing is still on its way when they have arrived.
+ */
+class RollbackIsNoCrashTest {
+
+    private static final String CHILD = "account:watched";
+
+    private final List<Object> events = new CopyOnWriteArrayList<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource({"v0.5, 1, 0", "v0.4, 4, 1"})
+    void rollbacksCountOnlyWithTheOlderDefaults(String defaults, int crashes, int warningsOfRollbacks) {
+        try (SupervisorCluster cluster = Stage.start(1, Stage.h2(), "defaults=" + defaults)) {
+            DistributedSupervisor supervisor = cluster.supervisor();
+            ConfigurableApplicationContext application =
+                    (ConfigurableApplicationContext) cluster.node(0).applicationContext();
+            application.addApplicationListener(ApplicationListener.forPayload(events::add));
+            MeterRegistry meters = application.getBean(MeterRegistry.class);
+            Account account = supervisor.child(CHILD, Account.class);
+
+            collectWarnings(() -> Stream.of(Ending.LISTED_EXCEPTION, Ending.RETRY_LATER, Ending.CONFLICT)
+                    .forEach(ending -> fail(account, ending)));
+            fail(account, Ending.CRASH);
+            ChildInfo info = supervisor.localChildren().get(CHILD);
+            supervisor.terminateChild(CHILD);
+            await().until(() ->
+                    eventsOf(ChildStoppedEvent.class).anyMatch(each -> each.reason() == StopReason.TERMINATED));
+            await().until(() -> inHistory(supervisor, HistoryEvent.Kind.TERMINATED) == 1);
+            supervisor.entity("wallet", "last", Account.class).book(1); // no meter counts a termination
+            await().until(() -> count(meters, "starts", "child.type", "wallet") == 1);
+
+            SoftAssertions all = new SoftAssertions();
+            all.assertThat(info.restarts()).as("ChildInfo.restarts").isEqualTo(crashes);
+            all.assertThat(count(meters, "failures")).as("meter of failures").isEqualTo(crashes);
+            all.assertThat(count(meters, "starts", "reason", "restart"))
+                    .as("meter of restarts")
+                    .isEqualTo(crashes);
+            all.assertThat(eventsOf(ChildCrashedEvent.class).count())
+                    .as("ChildCrashedEvent")
+                    .isEqualTo(crashes);
+            all.assertThat(eventsOf(ChildRestartedEvent.class).count())
+                    .as("ChildRestartedEvent")
+                    .isEqualTo(crashes);
+            all.assertThat(eventsOf(ChildStoppedEvent.class)
+                            .filter(each -> each.reason() == StopReason.CRASHED)
+                            .count())
+                    .as("ChildStoppedEvent of a crash")
+                    .isEqualTo(crashes);
+            all.assertThat(inHistory(supervisor, HistoryEvent.Kind.CRASHED))
+                    .as("crashes in the history")
+                    .isEqualTo(crashes);
+            all.assertThat(inHistory(supervisor, HistoryEvent.Kind.RESTARTED))
+                    .as("restarts in the history")
+                    .isEqualTo(crashes);
+            all.assertThat(warnings).as("warnings").hasSize(warningsOfRollbacks);
+            all.assertAll();
+        }
+    }
+
+    private static void fail(Account account, Ending ending) {
+        assertThatThrownBy(() -> account.bookAndThrow(ending))
+                .isInstanceOfAny(ListedException.class, RetryLaterException.class, ChildInvocationException.class);
+        assertThat(account.balance()).isZero();
+    }
+
+    private void collectWarnings(Runnable action) {
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                if (line.getLevel().isGreaterOrEqual(Level.WARN)
+                        && line.getFormattedMessage().contains(CHILD)) {
+                    warnings.add(line.getFormattedMessage());
+                }
+            }
+        };
+        Logger log = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor");
+        appender.start();
+        log.addAppender(appender);
+        try {
+            action.run();
+        } finally {
+            log.detachAppender(appender);
+        }
+    }
+
+    private <T> Stream<T> eventsOf(Class<T> type) {
+        return events.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    private static long inHistory(DistributedSupervisor supervisor, HistoryEvent.Kind kind) {
+        return supervisor.operations().history(CHILD).stream()
+                .filter(each -> each.kind() == kind)
+                .count();
+    }
+
+    private static long count(MeterRegistry meters, String name, String... tags) {
+        return meters.find("distributed.supervisor.child." + name).tags(tags).counters().stream()
+                .mapToLong(each -> (long) each.count())
+                .sum();
+    }
+}

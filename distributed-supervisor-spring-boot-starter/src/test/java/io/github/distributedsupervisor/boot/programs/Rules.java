@@ -1,0 +1,97 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import io.github.distributedsupervisor.boot.programs.Step.Callback;
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.boot.programs.Step.Ending;
+import io.github.distributedsupervisor.boot.programs.Step.Work;
+
+/** What the manual says about one attempt of a step. It knows nothing of the library. */
+record Rules(Kind kind, Step step, Ending ending) {
+
+    /** Whether the code itself has crashed the child. */
+    boolean crashes() {
+        if (step.work() == Work.PERIODIC || step.work() == Work.JOB) {
+            return false; // the scheduler's ErrorHandler gets the exception
+        }
+        return switch (ending) {
+            case CRASH -> true;
+            case CONFLICT -> !kind.isTransactional();
+            case LISTED_EXCEPTION -> step.work().isLambda();
+            case RESULT, CHECKED_EXCEPTION, RETRY_LATER, FAILED_COMMIT -> false;
+        };
+    }
+
+    boolean countsTowardsQuarantine() {
+        return switch (step.work()) {
+            case MESSAGE, KEYED_MESSAGE, JOB -> false;
+            case REMINDER, EVENT, PERIODIC -> crashes() || ending == Ending.FAILED_COMMIT;
+            default -> crashes();
+        };
+    }
+
+    /** Spring's rules decide on the transaction of a method, but any exception rolls a durable message back. */
+    private boolean commits() {
+        return ending == Ending.RESULT
+                || (ending == Ending.CHECKED_EXCEPTION && !step.work().isMessage());
+    }
+
+    /** Whether the code for an effect is reached at all. */
+    boolean reaches(Effect effect) {
+        Callback place = step.callback().makes(effect) ? step.callback() : Callback.METHOD;
+        return step.has(effect)
+                && switch (place) {
+                    case METHOD, THEN_RUN -> true;
+                    case BEFORE_COMMIT -> commits() || ending == Ending.FAILED_COMMIT;
+                    case AFTER_COMMIT -> commits();
+                };
+    }
+
+    boolean keeps(Effect effect) {
+        return reaches(effect)
+                && switch (effect) {
+                    case STATE, TERMINATION, SEND, ELEMENT -> keepsTurn();
+                    case REMINDER -> keepsTurn() || kind.isPlain();
+                    case SQL -> commits() || !step.hasTransactionIn(kind);
+                };
+    }
+
+    boolean keepsTurn() {
+        if (kind.isJob() || step.work().isMessage() || (kind.isTransactional() && step.hasTransactionIn(kind))) {
+            return commits();
+        }
+        return switch (ending) {
+            case RESULT, CHECKED_EXCEPTION, LISTED_EXCEPTION, CRASH -> !crashes();
+            case CONFLICT -> !crashes() && !kind.isTransactional();
+            case RETRY_LATER -> kind.isPlain();
+            case FAILED_COMMIT -> false;
+        };
+    }
+
+    boolean isAnswer() {
+        return ending == Ending.RESULT || ending == Ending.LISTED_EXCEPTION || ending == Ending.CHECKED_EXCEPTION;
+    }
+
+    boolean isRepeated() {
+        return switch (step.work()) {
+            case MESSAGE, KEYED_MESSAGE -> !isAnswer();
+            case REMINDER -> !isAnswer() && !keeps(Effect.TERMINATION);
+            case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL, JOB -> ending == Ending.CONFLICT && kind.isTransactional();
+            case PERIODIC -> countsTowardsQuarantine(); // its schedule begins anew after a crash
+            case CALL, CAST, EVENT, TIMER, CONSUME, CANCELLATION -> false;
+        };
+    }
+
+    /** A refused message leaves none, so that an operator can repeat it. */
+    boolean leavesReceipt() {
+        return step.work().isKeyed() && (step.work().isMessage() ? commits() : isAnswer());
+    }
+
+    Ending answer() {
+        return switch (ending) {
+            case CONFLICT -> kind.isTransactional() ? Ending.RETRY_LATER : Ending.CRASH;
+            case FAILED_COMMIT -> Ending.CRASH;
+            default -> ending;
+        };
+    }
+}

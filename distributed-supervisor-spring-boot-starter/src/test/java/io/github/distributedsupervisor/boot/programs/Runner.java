@@ -1,0 +1,14 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import java.util.List;
+import java.util.Map;
+
+/** Carries out programs, several at a time, each on a child of its own. */
+interface Runner {
+
+    /**
+     * Returns what was seen after each step, up to the first with {@link Aspect#TROUBLE}. A costly aspect may be missing where a
+     * step has nothing to do with it, but the last step shows all that is saved.
+     */
+    List<Map<Aspect, Object>> run(Program program);
+}

@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.ChildContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What a runner shares with all instances of one child. No rollback takes it back. */
+final class Script {
+
+    /** By the id of the child, or the name of the job. */
+    static final Map<String, Script> RUNNING = new ConcurrentHashMap<>();
+
+    final String id = UUID.randomUUID().toString();
+
+    /** The step that is being carried out. */
+    volatile Cue cue;
+
+    /** The name of the node of the last instance. */
+    volatile String node = "";
+
+    /** Whether the last instance has gone to sleep or was terminated. */
+    volatile boolean rests;
+
+    private boolean maySleep;
+    private ChildContext.Timer keepsAwake = () -> {};
+
+    /** A step, and what its code has done so far. */
+    static final class Cue {
+        final Step step;
+        final AtomicInteger attempts = new AtomicInteger();
+
+        /** Holds back the future of the child until the runner has made all calls of the step. */
+        final CompletableFuture<Boolean> called = new CompletableFuture<>();
+
+        volatile boolean sendRefused;
+
+        Cue(Step step) {
+            this.step = step;
+        }
+    }
+
+    Script(Step first) {
+        cue = new Cue(first);
+    }
+
+    /** Programs share a few receivers, which saves a start for each. */
+    String receiver() {
+        return Integer.toString(Math.floorMod(id.hashCode(), 16));
+    }
+
+    /** A child with a timer does not sleep, so the program decides when it does, and not the speed of the machine. */
+    synchronized void keepAwake(ChildContext context) {
+        keepsAwake.cancel();
+        if (!maySleep) {
+            keepsAwake = context.schedule(Duration.ofDays(1), () -> {});
+        }
+    }
+
+    synchronized void allowSleep() {
+        maySleep = true;
+        keepsAwake.cancel();
+    }
+
+    synchronized void forbidSleep() {
+        maySleep = false;
+    }
+}

@@ -1,0 +1,128 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Durable;
+import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
+import io.github.distributedsupervisor.test.ClusterNode;
+import io.github.distributedsupervisor.test.SupervisorCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The application in which programs run, in the recommended set-up. */
+@EnableAutoConfiguration
+@EnableScheduling
+@Import(Jobs.Registrar.class)
+class Stage {
+
+    interface Receiver {
+        void receive(String program, String mark);
+    }
+
+    @Durable(transactional = true)
+    @SupervisedChild(value = "receiver", onDemand = true)
+    static class ReceiverChild implements Receiver, Child {
+
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        @Override
+        @Transactional
+        public void receive(String program, String mark) {
+            insert(jdbc, program, Aspect.RECEIVED, mark);
+        }
+    }
+
+    @Bean
+    RefusedCommits transactionManager(DataSource dataSource) {
+        return new RefusedCommits(dataSource);
+    }
+
+    /** It has one thread, so its tasks run in the order of their times. */
+    @Bean
+    ThreadPoolTaskScheduler taskScheduler() {
+        ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+        scheduler.setErrorHandler(failure -> {});
+        return scheduler;
+    }
+
+    /** Returns when the runs of {@code @Scheduled} methods that are due have reached their mailboxes. */
+    static void awaitSchedulers(SupervisorCluster cluster) {
+        for (ClusterNode node : cluster.nodes()) {
+            CompletableFuture<Boolean> reached = new CompletableFuture<>();
+            node.applicationContext().getBean(ThreadPoolTaskScheduler.class).execute(() -> reached.complete(true));
+            reached.join();
+        }
+    }
+
+    static void insert(JdbcTemplate jdbc, String program, Aspect aspect, String mark) {
+        jdbc.update("insert into program_mark (program, aspect, mark) values (?, ?, ?)", program, aspect.name(), mark);
+    }
+
+    static List<String> marks(JdbcTemplate jdbc, String program, Aspect aspect) {
+        return jdbc.queryForList(
+                "select mark from program_mark where program = ? and aspect = ? order by id",
+                String.class,
+                program,
+                aspect.name());
+    }
+
+    static List<String> h2() {
+        return List.of("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID()
+                + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000;QUERY_CACHE_SIZE=64");
+    }
+
+    static List<String> postgresql() {
+        return List.of(
+                "spring.datasource.url=" + System.getProperty("postgresql.url"), "spring.datasource.username=postgres");
+    }
+
+    /** Delays are short and time limits long, so that a busy machine changes no result. */
+    static SupervisorCluster start(int nodes, List<String> database, String... overrides) {
+        List<String> properties = new ArrayList<>(database);
+        Stream.concat(
+                        Stream.of(
+                                "defaults=v0.5",
+                                "cluster.type=database",
+                                "store.type=jdbc",
+                                "store.initialize-schema=always",
+                                "cluster.name=programs-" + UUID.randomUUID(),
+                                "answers=" + ListedException.class.getName(),
+                                "sweep-interval=300ms",
+                                "messages.initial-delay=10ms",
+                                "restart.backoff.initial=10ms",
+                                "lease=10s",
+                                "call-timeout=60s"),
+                        Stream.of(overrides))
+                .forEach(each -> properties.add("distributed-supervisor." + each));
+        String web = "spring.main.web-application-type";
+        System.setProperty(web, "none"); // Spring Boot reads this before the properties of the cluster
+        try {
+            SupervisorCluster cluster = SupervisorCluster.builder()
+                    .nodes(nodes)
+                    .classes(Stage.class)
+                    .properties(properties.toArray(String[]::new))
+                    .start();
+            cluster.node(0)
+                    .applicationContext()
+                    .getBean(JdbcTemplate.class)
+                    .execute("create table if not exists program_mark (id bigint generated always as identity,"
+                            + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");
+            return cluster;
+        } finally {
+            System.clearProperty(web);
+        }
+    }
+}

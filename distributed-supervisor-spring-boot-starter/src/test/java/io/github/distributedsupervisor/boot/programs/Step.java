@@ -1,0 +1,155 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One piece of work. Its first attempt has the given ending, and a repetition succeeds. Each effect leaves a mark such as
+ * "3.1", for the first attempt of step 3.
+ *
+ * @param key the request key, if the work has one
+ */
+record Step(int id, Work work, String key, Set<Effect> effects, Callback callback, Ending ending, Then then) {
+
+    enum Work {
+        CALL,
+        ONCE_CALL,
+        /** An asynchronous call, and right behind it another one that adds a mark such as "3.next" to the state. */
+        TWO_ONCE_CALLS,
+        KEYED_CALL,
+        CAST,
+        EVENT,
+        MESSAGE,
+        KEYED_MESSAGE,
+        REMINDER,
+        TIMER,
+        /** A handler of {@code context.consume}. */
+        CONSUME,
+        /** The {@code doOnCancel} of a stream. The move of the step cancels it, or else its subscriber. */
+        CANCELLATION,
+        /** The first run of a child's hourly {@code @Scheduled} method. */
+        PERIODIC,
+        JOB;
+
+        boolean isCall() {
+            return this == CALL || this == ONCE_CALL || this == TWO_ONCE_CALLS || this == KEYED_CALL;
+        }
+
+        boolean isMessage() {
+            return this == MESSAGE || this == KEYED_MESSAGE;
+        }
+
+        boolean isKeyed() {
+            return this == KEYED_CALL || this == KEYED_MESSAGE;
+        }
+
+        boolean isLambda() {
+            return this == TIMER || this == CONSUME || this == CANCELLATION;
+        }
+
+        /** The effects that such work can have. */
+        Set<Effect> effects() {
+            return switch (this) {
+                case JOB -> EnumSet.of(Effect.SQL, Effect.SEND);
+                case CANCELLATION -> EnumSet.of(Effect.STATE, Effect.SQL, Effect.REMINDER);
+                case PERIODIC -> EnumSet.of(Effect.STATE, Effect.SQL, Effect.SEND, Effect.REMINDER);
+                default -> EnumSet.allOf(Effect.class);
+            };
+        }
+    }
+
+    enum Effect {
+        STATE,
+        SQL,
+        SEND,
+        REMINDER,
+        ELEMENT,
+        TERMINATION
+    }
+
+    /** The code that makes the effects. The method makes those that a callback must not. */
+    enum Callback {
+        METHOD,
+        BEFORE_COMMIT,
+        AFTER_COMMIT,
+        /** A stage of the returned future, on another thread. It also has the ending. */
+        THEN_RUN;
+
+        boolean makes(Effect effect) {
+            return switch (this) {
+                case METHOD -> false;
+                case BEFORE_COMMIT -> true;
+                case AFTER_COMMIT -> effect != Effect.SQL;
+                case THEN_RUN -> effect == Effect.SQL || effect == Effect.SEND || effect == Effect.TERMINATION;
+            };
+        }
+    }
+
+    enum Ending {
+        RESULT,
+        LISTED_EXCEPTION,
+        CHECKED_EXCEPTION,
+        CRASH,
+        RETRY_LATER,
+        CONFLICT,
+        FAILED_COMMIT
+    }
+
+    /** What the child does between this work and the next. */
+    enum Then {
+        STAY,
+        SLEEP,
+        MOVE
+    }
+
+    static Step of(int id, Work work, Effect... effects) {
+        return new Step(id, work, "a", Set.of(effects), Callback.METHOD, Ending.RESULT, Then.STAY);
+    }
+
+    boolean has(Effect effect) {
+        return effects.contains(effect);
+    }
+
+    boolean returnsFuture() {
+        return callback == Callback.THEN_RUN || work == Work.TWO_ONCE_CALLS;
+    }
+
+    boolean hasTransactionIn(Kind kind) {
+        return kind.isAnnotated() && !work.isLambda() && !returnsFuture();
+    }
+
+    /** The method that returns a future is another request, so it has keys of its own. */
+    String requestKey() {
+        return returnsFuture() ? key + "-later" : key;
+    }
+
+    Step with(Work other) {
+        return new Step(id, other, key, effects, callback, ending, then);
+    }
+
+    Step with(Callback other) {
+        return new Step(id, work, key, effects, other, ending, then);
+    }
+
+    Step with(Ending other) {
+        return new Step(id, work, key, effects, callback, other, then);
+    }
+
+    Step with(Then other) {
+        return new Step(id, work, key, effects, callback, ending, other);
+    }
+
+    Step without(Effect effect) {
+        Set<Effect> fewer = new TreeSet<>(effects);
+        fewer.remove(effect);
+        return new Step(id, work, key, fewer, callback, ending, then);
+    }
+
+    @Override
+    public String toString() {
+        return id + ": " + work + (work.isKeyed() ? " '" + requestKey() + "'" : "") + " makes " + new TreeSet<>(effects)
+                + " in " + callback + ", ends with " + ending + (then == Then.STAY ? "" : ", then " + then);
+    }
+}
