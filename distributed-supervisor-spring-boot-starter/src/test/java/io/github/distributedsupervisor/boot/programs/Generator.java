@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
-import io.github.distributedsupervisor.boot.programs.Step.Callback;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Then;

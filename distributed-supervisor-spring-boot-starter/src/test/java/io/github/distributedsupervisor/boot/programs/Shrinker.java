@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import io.github.distributedsupervisor.boot.programs.Step.Callback;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Then;
 import io.github.distributedsupervisor.boot.programs.Step.Work;

@@ -69,24 +69,6 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         TERMINATION
     }
 
-    /** The code that makes the effects. The method makes those that a callback must not. */
-    enum Callback {
-        METHOD,
-        BEFORE_COMMIT,
-        AFTER_COMMIT,
-        /** A stage of the returned future, on another thread. It also has the ending. */
-        THEN_RUN;
-
-        boolean makes(Effect effect) {
-            return switch (this) {
-                case METHOD -> false;
-                case BEFORE_COMMIT -> true;
-                case AFTER_COMMIT -> effect != Effect.SQL;
-                case THEN_RUN -> effect == Effect.SQL || effect == Effect.SEND || effect == Effect.TERMINATION;
-            };
-        }
-    }
-
     enum Ending {
         RESULT,
         LISTED_EXCEPTION,

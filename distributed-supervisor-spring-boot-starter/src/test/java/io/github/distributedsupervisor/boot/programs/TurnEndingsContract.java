@@ -9,7 +9,6 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.programs.Accounts.Account;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
-import io.github.distributedsupervisor.boot.programs.Step.Callback;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Then;
