@@ -59,8 +59,13 @@ final class FixtureWriter {
                         "--distributed-supervisor.cluster.name=shop");
     }
 
-    /** The rows are those that a killed process leaves behind, after another one has stopped normally. */
     static void write(Path directory, Consumer<DistributedSupervisor> more, String... mode) throws Exception {
+        writeWithBeans(directory, node -> more.accept(node.getBean(DistributedSupervisor.class)), mode);
+    }
+
+    /** The rows are those that a killed process leaves behind, after another one has stopped normally. */
+    static void writeWithBeans(Path directory, Consumer<ConfigurableApplicationContext> more, String... mode)
+            throws Exception {
         Files.createDirectories(directory);
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         String url = newDatabase();
@@ -83,7 +88,7 @@ final class FixtureWriter {
             supervisor.terminateChild("terminated");
             assertThatThrownBy(() -> supervisor.call("quarantined", "crash"));
             assertThatThrownBy(() -> supervisor.call("quarantined", "crash again"));
-            more.accept(supervisor);
+            more.accept(node);
             awaitStatus(supervisor, "quarantined", ChildStatus.QUARANTINED);
             awaitStatus(supervisor, "sleeping", ChildStatus.PASSIVE);
             awaitStatus(supervisor, "till", ChildStatus.PASSIVE);

@@ -43,16 +43,14 @@ class ReleasedRowsTest {
     private final int port = FixtureWriter.somePort();
 
     @ParameterizedTest
-    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271"})
+    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865"})
     void rowsOpenWhole(String release) throws Exception {
-        try (Connection connection = DriverManager.getConnection(url, "sa", "");
-                Statement statement = connection.createStatement()) {
-            statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
-        }
+        load(release, url);
         String[] mode = switch (release) {
             case "3d7459f", "f4f6c828" -> new String[0];
             case "2260b4f0" -> ClusterFixtureWriter.MODE;
-            default -> RowsFixtureWriter.MODE;
+            case "bf1dc271" -> RowsFixtureWriter.MODE;
+            default -> TransactionsFixtureWriter.mode("v0.4");
         };
         boolean listed = mode.length > 0;
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a", mode)) {
@@ -61,7 +59,7 @@ class ReleasedRowsTest {
                 replaceListedNode(supervisor);
                 checkAccounts(supervisor);
             }
-            if (release.equals("bf1dc271")) {
+            if (listed && !release.equals("2260b4f0")) {
                 checkDueTime(node, supervisor);
                 checkWallets(supervisor);
             }
@@ -84,8 +82,15 @@ class ReleasedRowsTest {
         }
     }
 
+    static void load(String release, String url) throws Exception {
+        try (Connection connection = DriverManager.getConnection(url, "sa", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute(Files.readString(Path.of("src/test/resources/fixtures", release, "rows.sql")));
+        }
+    }
+
     /** The list still names the process that wrote the rows. */
-    private static void replaceListedNode(DistributedSupervisor supervisor) {
+    static void replaceListedNode(DistributedSupervisor supervisor) {
         NodeRole role = supervisor.operations().role().orElseThrow();
         assertThat(role.kind()).isEqualTo(NodeRole.Kind.STANDBY);
         assertThat(role.activeNodes()).singleElement().asString().startsWith("127.0.0.1:");
@@ -142,7 +147,7 @@ class ReleasedRowsTest {
         // only format 7 has the names of constants
         await().untilAsserted(() -> assertThat(node.getBean(JdbcTemplate.class)
                         .queryForList(
-                                "SELECT content FROM supervised_child WHERE child_type NOT IN ('till', 'account', 'wallet') AND NOT removed",
+                                "SELECT content FROM supervised_child WHERE child_type IN ('order', 'subscription') AND NOT removed",
                                 byte[].class))
                 .hasSizeGreaterThan(4)
                 .allSatisfy(row -> assertThat(new String(row, StandardCharsets.ISO_8859_1))

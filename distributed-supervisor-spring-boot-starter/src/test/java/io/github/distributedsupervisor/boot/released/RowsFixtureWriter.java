@@ -105,7 +105,7 @@ final class RowsFixtureWriter {
         FixtureWriter.write(Path.of(arguments[0]), RowsFixtureWriter::fillWallets, MODE);
     }
 
-    private static void fillWallets(DistributedSupervisor supervisor) {
+    static void fillWallets(DistributedSupervisor supervisor) {
         ClusterFixtureWriter.openAccounts(supervisor);
         for (int i = 0; i < IDS.size(); i++) {
             supervisor.entity("wallet", IDS.get(i), Wallet.class).add(i + 1);
