@@ -126,7 +126,7 @@ class BusyChildrenTest {
     @Test
     @Tag("slow")
     void methodMayUseTheTimeOfTheDrainUnlessItsSpecHasAShutdown() {
-        start(2, builder -> builder.defaults(Defaults.V0_3));
+        start(2, builder -> builder);
         occupy(room("usual"), "wait");
         occupy(room("own").shutdown(Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT)), "wait");
 
@@ -159,7 +159,7 @@ class BusyChildrenTest {
     @Test
     @Tag("slow")
     void busyChildrenKeepNeitherThreadsNorPlacesFromAnIdleOneThatMustLeave() {
-        start(2, builder -> builder.defaults(Defaults.V0_3).childThreads(70));
+        start(2, builder -> builder.childThreads(70));
         List<String> idle = IntStream.range(0, 10).mapToObj(i -> "idle-" + i).toList();
         idle.forEach(
                 name -> cluster.first().startChild(room(name), last().self()).call("add"));
@@ -177,7 +177,7 @@ class BusyChildrenTest {
     @ValueSource(booleans = {false, true})
     @Tag("slow")
     void longPollShutsNobodyOutWhileItsRoomIsToMove(boolean drains) {
-        start(2, builder -> builder.defaults(Defaults.V0_3));
+        start(2, builder -> builder);
         occupy(room("room"), "poll");
         SupervisorNode target = cluster.nodes.get(0).self();
         CompletableFuture<Boolean> moved = drains
@@ -248,7 +248,7 @@ class BusyChildrenTest {
 
     @Test
     void droppedCastsAreLoggedAndCounted() {
-        start(1, builder -> builder.expireCasts(true).defaults(Defaults.V0_3));
+        start(1, builder -> builder.expireCasts(true));
         occupy(room("room"), "wait");
         cluster.first().cast("room", "add");
         cluster.setClocksForward(40_000);
@@ -265,7 +265,7 @@ class BusyChildrenTest {
     @Test
     @Tag("slow")
     void castsToABusyChildOutlastTheirTimeAndItsMove() {
-        start(2, builder -> builder.defaults(Defaults.V0_3));
+        start(2, builder -> builder);
         occupy(ChildSpec.of("desk").name("room"), "wait");
         cluster.nodes.forEach(
                 node -> IntStream.range(0, 1_500).forEach(i -> node.supervisor().cast("room", "add")));

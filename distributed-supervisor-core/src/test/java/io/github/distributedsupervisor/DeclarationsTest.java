@@ -22,7 +22,7 @@ class DeclarationsTest {
 
     private final MemoryStore store = new MemoryStore();
     private final LogLines log = new LogLines();
-    private Defaults defaults = Defaults.V0_3;
+    private Defaults defaults = TestCluster.NEWEST;
     private ChildSpec template = ChildSpec.of(MailerChild.class).args("one");
     private final TestCluster cluster = new TestCluster(builder -> builder.defaults(defaults)
             .store(store)
