@@ -53,7 +53,7 @@ spec:
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,supervisorReadiness
             - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.4
+              value: v0.5
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
               value: database
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME

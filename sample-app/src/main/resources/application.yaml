@@ -29,7 +29,7 @@ management:
         include: health, supervisor
 
 distributed-supervisor:
-  defaults: v0.4
+  defaults: v0.5
   name: ticker-wall
   console:
     enabled: true

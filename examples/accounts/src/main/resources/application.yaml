@@ -18,5 +18,5 @@ spring:
       enabled: true
 
 distributed-supervisor:
-  defaults: v0.4
+  defaults: v0.5
   cluster.type: database

@@ -88,7 +88,7 @@ public final class TransactionBenchmark {
                         "logging.config=classpath:logback-warnings.xml",
                         "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
                         "spring.datasource.username=postgres",
-                        "distributed-supervisor.defaults=v0.4",
+                        "distributed-supervisor.defaults=v0.5",
                         "distributed-supervisor.call-timeout=1m",
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.records=database",

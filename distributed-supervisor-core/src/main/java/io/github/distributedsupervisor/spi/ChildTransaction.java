@@ -12,7 +12,7 @@ public interface ChildTransaction {
     ChildTransaction NONE = new ChildTransaction() {};
 
     /**
-     * Reports that the commit has failed. With {@code defaults: v0.4}, a new instance continues with the state from
+     * Reports that the commit has failed. With {@code defaults: v0.4} or later, a new instance continues with the state from
      * before the method. Otherwise a warning is logged.
      *
      * @param failure what the call is about to throw
@@ -21,7 +21,7 @@ public interface ChildTransaction {
 
     /**
      * Reports that the method has returned and its transaction has committed, but the call fails nevertheless. With
-     * {@code defaults: v0.4}, the exception is an answer.
+     * {@code defaults: v0.4} or later, the exception is an answer.
      *
      * @param failure what the call is about to throw
      */

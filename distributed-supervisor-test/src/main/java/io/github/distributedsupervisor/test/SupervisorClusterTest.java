@@ -39,7 +39,7 @@ public @interface SupervisorClusterTest {
     /**
      * The version whose default behaviour the nodes have, as with {@code distributed-supervisor.defaults}.
      *
-     * @return such as {@code v0.4}; by default that of the application, or {@code v0.2} for nodes without Spring
+     * @return such as {@code v0.5}; by default that of the application, or {@code v0.2} for nodes without Spring
      */
     String defaults() default "";
 
@@ -86,7 +86,7 @@ public @interface SupervisorClusterTest {
      * Whether a database in memory decides which nodes run children, as with {@code cluster.type=database}. It also
      * stores the children, and {@link SupervisorCluster#database} makes it unavailable. Two instances of a child are
      * then an error also during a partition. An application with that setting gets this database without asking,
-     * unless the {@link #properties} set {@code store.type}. With the {@link #defaults} {@code v0.4}, the rows own the
+     * unless the {@link #properties} set {@code store.type}. With the {@link #defaults} {@code v0.4} or later, the rows own the
      * children, and calls wait long enough for a failover.
      *
      * @return false by default

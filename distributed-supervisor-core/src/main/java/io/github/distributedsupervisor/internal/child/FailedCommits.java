@@ -61,7 +61,7 @@ final class FailedCommits {
                     before = copy;
                     takeBack(failure);
                 } else {
-                    warn(failure, "Set distributed-supervisor.defaults=v0.4, which takes them back");
+                    warn(failure, "Set distributed-supervisor.defaults=v0.5, which takes them back");
                 }
             }
 
@@ -118,7 +118,7 @@ final class FailedCommits {
             warn(
                     failure,
                     "Change the child only after that commit, or put @Transactional on the method of the child"
-                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.4")
+                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.5")
                             + ", which takes them back");
         }
     }

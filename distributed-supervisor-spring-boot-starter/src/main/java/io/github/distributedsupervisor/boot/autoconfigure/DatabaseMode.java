@@ -122,7 +122,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             ClusterSchema.prepare(dataSource, tables, schema, place);
         } catch (InvalidSupervisorSetupException e) {
             throw new InvalidSupervisorSetupException(
-                    "With the defaults v0.4, the rows own the children of a new cluster. So " + e.getMessage(),
+                    "With the defaults v0.4 or later, the rows own the children of a new cluster. So " + e.getMessage(),
                     e.action(),
                     e.getCause());
         }

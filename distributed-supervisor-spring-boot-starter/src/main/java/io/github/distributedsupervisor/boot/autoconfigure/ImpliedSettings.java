@@ -24,7 +24,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * What {@code defaults: v0.4} and {@code cluster.type: database} imply together, for each property that the application
+ * What {@code defaults: v0.4} or later and {@code cluster.type: database} imply together, for each property that the application
  * leaves out or empty. {@link DatabaseMode} has the last word on those that depend on the database.
  */
 final class ImpliedSettings {

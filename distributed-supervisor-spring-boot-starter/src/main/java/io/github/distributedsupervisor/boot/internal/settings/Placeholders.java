@@ -136,7 +136,9 @@ public final class Placeholders {
             throw refusal(descriptions);
         }
         descriptions.forEach(description -> LOGGER.warn(
-                "{} The placeholder is used as text, which 'defaults: v0.4' refuses. {}", description, ADVICE));
+                "{} The placeholder is used as text, which 'defaults: v0.4' or later refuses. {}",
+                description,
+                ADVICE));
     }
 
     static InvalidSupervisorSetupException refusal(List<String> descriptions) {

@@ -24,18 +24,18 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
  *
  * @param enabled Whether to create a supervisor.
- * @param defaults Version whose default behaviour applies: 'v0.4', which is recommended, 'v0.3' or 'v0.2'. A property that is
+ * @param defaults Version whose default behaviour applies: 'v0.5', which is recommended, 'v0.4', 'v0.3' or 'v0.2'. A property that is
  *     set explicitly wins.
  * @param applyDeclarations Whether existing children follow their declarations and on-demand templates once all nodes
- *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3.
+ *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3 or later.
  * @param expireCasts Whether a cast is dropped when it has waited in the mailbox of a busy child for too long. False
- *     with the defaults v0.3.
+ *     with the defaults v0.3 or later.
  * @param strictValues Whether a state or message is refused when reading it would change it or drop a field. Otherwise
- *     the change is only reported. True with the defaults v0.3.
+ *     the change is only reported. True with the defaults v0.3 or later.
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
  * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
  * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. With the defaults
- *     v0.4 and cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
+ *     v0.4 or later and cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
  * @param startTimeout Maximum time that a caller waits until a child is started or terminated.
  * @param handoffTimeout Maximum time that a move waits until the child has handled its current message. After that, the
  *     move is tried again later.
@@ -76,7 +76,7 @@ import org.springframework.util.unit.DataSize;
  * @param propagate Context of a caller that travels with each message to the child: 'security' (the user, without
  *     credentials), 'mdc', and keys of Micrometer's ThreadLocalAccessors. Use the same value on all nodes.
  * @param receiptsIgnore Keys in 'propagate' whose values may differ when a call with a request key is repeated, such as
- *     the id of a request. With the defaults v0.4, the user and all other keys except 'mdc' must be the same.
+ *     the id of a request. With the defaults v0.4 or later, the user and all other keys except 'mdc' must be the same.
  * @param children Children that are started with the application, one instance of each in the cluster.
  * @param supervisors Further supervisors by name, each a bean with that name. Properties that they do not set, except
  *     for children, have the values of the first supervisor; cluster, store and enabled apply to all supervisors.
@@ -207,7 +207,7 @@ public record SupervisorProperties(
      * Responses of Spring MVC and WebFlux.
      *
      * @param problemDetails Whether a failed call that the application does not handle is answered with a fitting
-     *     status and problem details (RFC 9457). True with the defaults v0.3.
+     *     status and problem details (RFC 9457). True with the defaults v0.3 or later.
      */
     public record Web(@Nullable Boolean problemDetails) {}
 
@@ -216,10 +216,10 @@ public record SupervisorProperties(
      * on all nodes.
      *
      * @param type Store for the records and states of the children: 'none', or 'jdbc' for the DataSource of the
-     *     application. The defaults v0.4 with cluster.type=database imply 'jdbc'.
+     *     application. The defaults v0.4 or later with cluster.type=database imply 'jdbc'.
      * @param table Name of the table, with its schema if needed.
      * @param initializeSchema Databases in which the table is created: 'embedded' for embedded databases only,
-     *     'always', or 'never'. The defaults v0.4 with cluster.type=database imply 'always' on H2.
+     *     'always', or 'never'. The defaults v0.4 or later with cluster.type=database imply 'always' on H2.
      * @param schema Script that creates the table.
      * @param platform Platform to use in the name of the script, by default the one of the database.
      * @param maxConnections Most connections that one node has on the database server for all its supervisors, beside
@@ -357,7 +357,7 @@ public record SupervisorProperties(
      * @param restart Restart policy of the child: 'permanent' (always), 'transient' (only after a crash) or 'temporary'
      *     (never).
      * @param shutdownTimeout Time that the child gets to stop before it is interrupted. If it is not set, and
-     *     with the defaults v0.3, a running method may use the drain-timeout when its node leaves.
+     *     with the defaults v0.3 or later, a running method may use the drain-timeout when its node leaves.
      * @param passivateAfter Time without messages after which the child is put to sleep, by default never.
      * @param preferredNode Name or address of the node on which the child runs whenever that node is available.
      * @param requiredNode Name or address of the only node on which the child may run.
@@ -382,14 +382,14 @@ public record SupervisorProperties(
      *
      * @param type Who decides which nodes run children: 'network' for the nodes that reach each other, or 'database' for
      *     a row in the database of the store, through which the nodes also find each other. 'database' is
-     *     recommended. Without the defaults v0.4, it needs store.type=jdbc.
+     *     recommended. Without the defaults v0.4 or later, it needs store.type=jdbc.
      * @param records With the type 'database': 'memory' keeps all children in the heap, asleep or not. With 'database', a
      *     sleeping child is only a row and durable calls are faster, but no child wakes or moves while the database is
-     *     down. 'database' needs the column due_at. With the defaults v0.4, a new cluster gets 'database', and an
+     *     down. 'database' needs the column due_at. With the defaults v0.4 or later, a new cluster gets 'database', and an
      *     existing one keeps what it has.
      * @param name Name of the cluster. A node joins only members with the same cluster name. The default consists of
      *     spring.application.name and the name of the user that runs the process. The type 'database' needs a name, except
-     *     on H2 with the defaults v0.4.
+     *     on H2 with the defaults v0.4 or later.
      * @param port First port to try. If it is in use, the next nine ports are tried. With a Kubernetes service,
      *     the other pods are asked on this port.
      * @param members Addresses of members, with or without a port. Without a port, 'port' is used; on 127.0.0.1, the

@@ -51,7 +51,7 @@ final class Bookings implements AutoCloseable {
         sql.query(BookingApplication.TABLES);
         cluster.addOption("-Dspring.main.sources=" + BookingApplication.class.getName());
         cluster.addOption("-D" + BookingApplication.SOCKETS + "=" + sockets);
-        Stream.of("call-timeout=10s", "restart.max-restarts=0", "cluster.heartbeat-timeout=8s", "defaults=v0.4")
+        Stream.of("call-timeout=10s", "restart.max-restarts=0", "cluster.heartbeat-timeout=8s", "defaults=v0.5")
                 .forEach(setting -> cluster.addOption("-Ddistributed-supervisor." + setting));
     }
 
