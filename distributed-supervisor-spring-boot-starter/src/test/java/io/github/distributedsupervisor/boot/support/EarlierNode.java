@@ -9,7 +9,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An application with carts that also runs on the last release. */
+/** An application with carts that also runs on release 0.3.0. */
 @EnableAutoConfiguration
 public class EarlierNode {
 

@@ -13,7 +13,8 @@ final class ClassPaths {
     static final Path RELEASE = Path.of("../../.releases", System.getProperty("faults.release", "f4f6c828"));
 
     static final Path BEFORE_ROWS = Path.of("../../.releases/2260b4f0");
-    static final Path LAST_RELEASE = Path.of("../../.releases/bf1dc271");
+    static final Path BEFORE_TRANSACTIONS = Path.of("../../.releases/bf1dc271");
+    static final Path LAST_RELEASE = Path.of("../../.releases/129bf865");
 
     /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
     private static final String JPA =

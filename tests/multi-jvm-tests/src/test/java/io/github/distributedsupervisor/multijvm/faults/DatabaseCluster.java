@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.RecordsUnderTest;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Overlap;
@@ -40,6 +41,7 @@ final class DatabaseCluster implements AutoCloseable {
     private final List<String> options = new ArrayList<>();
     private Duration tolerance = DEFAULT_TOLERANCE;
     private int jobs;
+    private boolean implied;
     private List<String> recordsSetting = RECORDS;
 
     private DatabaseCluster(Scenario scenario, FaultNetwork network, FaultDatabase database) throws IOException {
@@ -88,13 +90,19 @@ final class DatabaseCluster implements AutoCloseable {
         options.add(option);
     }
 
+    /** The nodes that are launched from now on have these defaults, v0.4 or later, and no setting that they imply. */
+    void useDefaults(Defaults defaults) {
+        addOption("-Ddistributed-supervisor.defaults=" + defaults);
+        implied = RecordsUnderTest.IN_DATABASE;
+    }
+
     void useHeap(String most) {
         scenario.heap(most);
     }
 
     void useRelease(Path jars) {
         processes.useRelease(jars);
-        boolean knowsRows = jars.equals(ClassPaths.LAST_RELEASE);
+        boolean knowsRows = jars.equals(ClassPaths.BEFORE_TRANSACTIONS) || jars.equals(ClassPaths.LAST_RELEASE);
         recordsSetting = knowsRows ? RECORDS : List.of();
     }
 
@@ -148,17 +156,17 @@ final class DatabaseCluster implements AutoCloseable {
     }
 
     private void launch(int index, String... settings) throws IOException {
-        List<String> all = new ArrayList<>(recordsSetting);
+        List<String> all = new ArrayList<>();
+        if (!implied) {
+            all.addAll(recordsSetting);
+            all.add("-Ddistributed-supervisor.store.type=jdbc");
+        }
         all.addAll(List.of(
                 "-Dspring.main.web-application-type=none",
                 "-Dmanagement.health.supervisor-readiness.enabled=true",
                 "-Dspring.datasource.url=" + database.url()));
         Stream.concat(
-                        Stream.of(
-                                "store.type=jdbc",
-                                "store.initialize-schema=always",
-                                "cluster.name=shop",
-                                "node-name=node-" + index),
+                        Stream.of("store.initialize-schema=always", "cluster.name=shop", "node-name=node-" + index),
                         Stream.of(settings))
                 .forEach(setting -> all.add("-Ddistributed-supervisor." + setting));
         all.addAll(options);

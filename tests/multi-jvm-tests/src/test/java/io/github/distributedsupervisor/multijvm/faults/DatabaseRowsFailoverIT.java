@@ -137,12 +137,12 @@ class DatabaseRowsFailoverIT {
 
     @Test
     void olderNodeWaitsAndDoesNotKeepThePromise() throws Exception {
-        assertThat(ClassPaths.LAST_RELEASE)
+        assertThat(ClassPaths.BEFORE_TRANSACTIONS)
                 .as("the jars that .ci/release builds")
                 .isDirectory();
         try (DatabaseCluster cluster = DatabaseCluster.create("rows-failover-update", 2, 0)) {
             Tallies tallies = fastTallies(cluster);
-            cluster.useRelease(ClassPaths.LAST_RELEASE);
+            cluster.useRelease(ClassPaths.BEFORE_TRANSACTIONS);
             cluster.start(0);
             assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
             cluster.awaitActive(0);

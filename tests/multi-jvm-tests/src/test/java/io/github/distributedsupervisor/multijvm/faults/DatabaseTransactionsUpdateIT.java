@@ -14,11 +14,11 @@ class DatabaseTransactionsUpdateIT {
 
     @Test
     void transactionalChildrenWaitForTheLastOlderNodeAndThenKeepItOut() throws Exception {
-        assertThat(ClassPaths.LAST_RELEASE)
+        assertThat(ClassPaths.BEFORE_TRANSACTIONS)
                 .as("the jars that .ci/release builds")
                 .isDirectory();
         try (DatabaseCluster cluster = DatabaseCluster.create("transactions-update", 2, 0)) {
-            cluster.useRelease(ClassPaths.LAST_RELEASE);
+            cluster.useRelease(ClassPaths.BEFORE_TRANSACTIONS);
             cluster.start(0);
             assertThat(cluster.node(0).ask("build")).containsEntry("released", 1L);
             cluster.awaitActive(0);
@@ -58,7 +58,7 @@ class DatabaseTransactionsUpdateIT {
     }
 
     private static void assertOlderNodeIsRefused(DatabaseCluster cluster) throws Exception {
-        cluster.useRelease(ClassPaths.LAST_RELEASE);
+        cluster.useRelease(ClassPaths.BEFORE_TRANSACTIONS);
         cluster.addOption("-Dspring.main.sources=");
         cluster.addOption("-Ddistributed-supervisor.defaults=v0.3");
         assertThatThrownBy(() -> cluster.start(0)).hasMessageContaining("with end");

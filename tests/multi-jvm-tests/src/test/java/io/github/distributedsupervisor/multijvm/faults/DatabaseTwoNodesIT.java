@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.operations.NodeRole.Kind;
 import java.time.Duration;
@@ -23,6 +24,7 @@ class DatabaseTwoNodesIT {
     @Test
     void childrenReturnAndNeverRunTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("two-nodes", 2)) {
+            cluster.useDefaults(Defaults.V0_5);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);

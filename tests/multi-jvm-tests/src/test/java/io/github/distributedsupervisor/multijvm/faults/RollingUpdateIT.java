@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Nodes of the last release are replaced one by one under calls. Without a store, each state must move between builds. */
+/** Nodes of release 0.1.0 are replaced one by one under calls. Without a store, each state must move between builds. */
 class RollingUpdateIT {
 
     private static final Path RELEASE = ClassPaths.RELEASE;
