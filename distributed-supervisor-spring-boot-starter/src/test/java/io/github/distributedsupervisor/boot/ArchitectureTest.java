@@ -38,7 +38,7 @@ class ArchitectureTest {
     /** The classes that may wait or queue. A bound that users can run into also belongs into docs/limits.md. */
     private static final Set<String> WAITS_AND_QUEUES = Set.of(
             "AsyncJobInterceptor", // the work of a job, until the node ends
-            "Borrower", // the time limit of the data source; a thread for each of store.max-connections
+            "Borrower", // the time limit of the data source; a thread for each one that waits
             "ChildStoreSchema", // the time limits of the data source, five attempts
             "ClusterTls", // one repeated check of the certificates
             "CommitCheck", // a second connection, at the start: 4 s
@@ -122,7 +122,7 @@ class ArchitectureTest {
         assertThat(places)
                 .as("waits and queues; state the bound of a new one in WAITS_AND_QUEUES, then count it here")
                 .allMatch(WAITS_AND_QUEUES::contains)
-                .hasSize(12);
+                .hasSize(13);
     }
 
     private static boolean makesQueue(JavaCall<?> call) {

@@ -49,10 +49,6 @@ final class TransactionOfTurn {
 
         default void begins() {}
 
-        default boolean hasCaller() {
-            return false;
-        }
-
         default boolean mayCommit(@Nullable Throwable failure) {
             return failure == null;
         }
@@ -89,7 +85,7 @@ final class TransactionOfTurn {
         try {
             return completed(boundary.call(parts.child().get(), withAdvice, method -> around(method, turn)));
         } catch (Throwable e) {
-            if (result == Result.COMMITTED && thrown == null && !turn.hasCaller()) {
+            if (result == Result.COMMITTED && thrown == null) {
                 LOG.warn("advice has failed after a transaction of child '{}' had committed", parts.name(), e);
             }
             throw e;

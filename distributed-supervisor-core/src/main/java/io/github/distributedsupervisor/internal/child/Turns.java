@@ -293,11 +293,6 @@ final class Turns {
         }
 
         @Override
-        public boolean hasCaller() {
-            return work.hasCaller();
-        }
-
-        @Override
         public boolean mayCommit(@Nullable Throwable failure) {
             return commits.mayCommit(failure)
                     && (failure == null || !(work.isCrash(failure) || commits.isSetback(failure, false, false)));

@@ -22,6 +22,7 @@ final class Connector {
     private static final long COMPARE_USER_MILLIS = 1_000;
 
     private final DataSource given;
+    private final DataSource withoutContext;
     private final boolean onlyForStore;
     private final @Nullable Dialect dialect;
     private @Nullable Login login;
@@ -30,6 +31,7 @@ final class Connector {
     /** Tries a login, and warns if the connections of the application must be used. */
     Connector(DataSource given, boolean onlyForStore, @Nullable Dialect dialect) {
         this.given = given;
+        this.withoutContext = Borrower.of(given);
         this.onlyForStore = onlyForStore;
         this.dialect = dialect;
         String why = tryLogin();
@@ -162,6 +164,6 @@ final class Connector {
     }
 
     Link borrow() throws SQLException {
-        return new Link(given.getConnection(), true, dialect);
+        return new Link(withoutContext.getConnection(), true, dialect);
     }
 }

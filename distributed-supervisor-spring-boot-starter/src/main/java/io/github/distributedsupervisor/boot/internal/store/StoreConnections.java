@@ -44,7 +44,6 @@ final class StoreConnections implements AutoCloseable {
     private static final long AFTER_DENIAL_MILLIS = 5_000;
 
     private final Connector connector;
-    private final Borrower borrower = new Borrower();
     private final int limit;
 
     /** The one that was used last comes last. */
@@ -102,7 +101,7 @@ final class StoreConnections implements AutoCloseable {
         Place place = awaitPlace(purpose, seconds * 1_000L);
         try {
             if (place.link == null) {
-                place.link = connector.logsIn() ? connector.borrow() : borrower.borrow(connector);
+                place.link = connector.borrow();
             }
             return place;
         } finally {
@@ -341,7 +340,6 @@ final class StoreConnections implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        borrower.close();
         takeIdle(0).forEach(Link::close);
     }
 }

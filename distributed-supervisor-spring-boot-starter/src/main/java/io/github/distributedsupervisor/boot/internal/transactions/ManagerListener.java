@@ -28,6 +28,13 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     }
 
     @Override
+    public void beforeBegin(TransactionExecution transaction) {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            SendingTransaction.forgetLast();
+        }
+    }
+
+    @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null && transaction.isNewTransaction()) {
             LatestReads.begun(manager, transaction);

@@ -21,6 +21,11 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
         Sends.current().session = OrmSession.of(manager);
     }
 
+    /** Spring skips {@code afterCompletion} when a callback throws a checked exception, as Kotlin and Lombok can. */
+    static void forgetLast() {
+        TransactionSynchronizationManager.unbindResourceIfPossible(Sends.class);
+    }
+
     /** Whether this thread has a transaction of this data source. */
     static boolean isOpen(DataSource dataSource) {
         return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
@@ -109,11 +114,12 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
         @Override
         public void suspend() {
-            TransactionSynchronizationManager.unbindResourceIfPossible(Sends.class);
+            forgetLast();
         }
 
         @Override
         public void resume() {
+            forgetLast();
             TransactionSynchronizationManager.bindResource(Sends.class, this);
         }
 

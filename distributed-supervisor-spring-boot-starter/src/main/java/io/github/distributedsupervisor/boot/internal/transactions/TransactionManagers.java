@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.store.Borrower;
 import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
@@ -95,8 +96,18 @@ public final class TransactionManagers {
     }
 
     /** For a transaction that has only statements of the library, whichever managers the application has. */
-    Manager ofStore(String who) {
-        return checked(who, new JdbcTransactionManager(ofStore));
+    synchronized Manager ofStore() {
+        DataSource withoutTenant = Borrower.of(ofStore);
+        return new Manager(
+                new JdbcTransactionManager(withoutTenant),
+                withoutTenant,
+                permitsOf(ofStore),
+                warned,
+                new AtomicBoolean());
+    }
+
+    private Permits permitsOf(DataSource dataSource) {
+        return permits.computeIfAbsent(dataSource, any -> new Permits(Math.max(1, sizeOf(dataSource) / 2)));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {
@@ -111,11 +122,8 @@ public final class TransactionManagers {
                             + table + "'.");
         }
         requireHeldConnection(who, manager);
-        if (!permits.containsKey(dataSource)) {
-            requireSameTable(who, dataSource);
-            permits.put(dataSource, new Permits(Math.max(1, sizeOf(dataSource) / 2)));
-        }
-        return new Manager(manager, dataSource, permits.get(dataSource), warned, new AtomicBoolean());
+        requireSameTable(who, dataSource);
+        return new Manager(manager, dataSource, permitsOf(dataSource), warned, new AtomicBoolean());
     }
 
     private TransactionManager beanOf(String who, @Nullable String qualifier, Class<?> type) {

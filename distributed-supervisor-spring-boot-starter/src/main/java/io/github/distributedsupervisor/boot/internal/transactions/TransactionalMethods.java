@@ -63,8 +63,8 @@ public final class TransactionalMethods {
     public TransactionalMethods(ConfigurableListableBeanFactory beanFactory, TransactionManagers managers) {
         this.managers = managers;
         String name = "The turn that sends or receives a durable message";
-        this.afterMethod = SingletonSupplier.of(
-                () -> new Definition(name, new DefaultTransactionAttribute(), managers.ofStore(name)));
+        this.afterMethod =
+                SingletonSupplier.of(() -> new Definition(name, new DefaultTransactionAttribute(), managers.ofStore()));
         this.outside = SingletonSupplier.of(() -> OutsideSql.of(beanFactory));
         this.attributes = SingletonSupplier.of(() -> beanFactory
                 .getBeanProvider(TransactionAttributeSource.class)

@@ -64,7 +64,8 @@ final class TurnTransaction implements Transaction {
 
     private enum Stage {
         OPEN,
-        COMMITTING,
+        /** The row of the child is written, and the commit is next. */
+        WRITTEN,
         COMMITTED
     }
 
@@ -197,7 +198,6 @@ final class TurnTransaction implements Transaction {
     @Override
     public void commit(Steps ofTurn) {
         steps = ofTurn;
-        stage = Stage.COMMITTING;
         Runnable clearCaches = Libraries.MYBATIS ? WithMyBatis.clearingOfCaches() : () -> {};
         try {
             method.manager().spring().commit(status);
@@ -233,11 +233,11 @@ final class TurnTransaction implements Transaction {
     private void writeRow() {
         try {
             if (status.isRollbackOnly()) {
-                throw new UnexpectedRollbackException("The transaction of " + method.name()
-                        + " was marked as rollback-only, probably by an exception that was caught");
+                throw markedRollbackOnly();
             }
             Objects.requireNonNull(steps, "only the turn may commit its transaction")
                     .writeRow();
+            stage = Stage.WRITTEN;
             guard().release();
         } catch (RuntimeException e) {
             failedStep = e;
@@ -245,9 +245,14 @@ final class TurnTransaction implements Transaction {
         }
     }
 
+    private RuntimeException markedRollbackOnly() {
+        return new UnexpectedRollbackException("The transaction of " + method.name()
+                + " was marked as rollback-only, probably by an exception that was caught");
+    }
+
     /** Throws nothing, because Hibernate must still update its caches. */
     private void committed() {
-        if (stage != Stage.COMMITTING) {
+        if (stage != Stage.WRITTEN) {
             return;
         }
         stage = Stage.COMMITTED;
@@ -273,6 +278,9 @@ final class TurnTransaction implements Transaction {
 
         @Override
         public void afterCommit() {
+            if (stage == Stage.OPEN) { // Hibernate has rolled back silently, after Spring had looked for the mark
+                throw markedRollbackOnly();
+            }
             committed();
             if (failedStep != null) {
                 throw failedStep;

@@ -115,10 +115,7 @@ abstract class AdviceCases {
         assertThat(child.runWithJpa(script.id)).isEqualTo("cached");
         office.messagesTo(script).runMessage(script.id);
 
-        Office.await()
-                .until(() -> office.database
-                        .column("select id from supervised_message where receiver = ?", "desk:" + script.id)
-                        .isEmpty());
+        office.awaitMessagesTo("desk:" + script.id);
         assertThat(script.runs).isEmpty();
     }
 

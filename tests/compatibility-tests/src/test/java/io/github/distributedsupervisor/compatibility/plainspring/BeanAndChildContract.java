@@ -123,8 +123,22 @@ abstract class BeanAndChildContract {
 
         assertThat(outcomeOf(office.child(script), script)).contains("UnexpectedRollbackException");
 
-        assertThat(office.database.notes(script)).isEmpty();
-        assertThat(office.child(script).count()).isZero();
+        office.assertCommitted(script, 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BEFORE_COMMIT", "BEFORE_COMPLETION", "LISTENER_BEFORE_COMMIT"})
+    void aCallbackThatMarksTheTransactionRollsBackTheStateToo(Point point) {
+        Script script = script(Ending.RESULT);
+        script.everywhere = each -> {};
+        script.at(Point.METHOD, () -> office.note(script, Point.METHOD));
+        script.at(
+                point,
+                () -> within(Propagation.REQUIRED, Point.JOINED_TRANSACTION, TransactionStatus::setRollbackOnly));
+
+        assertThat(outcomeOf(office.child(script), script)).contains("UnexpectedRollbackException");
+
+        office.assertCommitted(script, 0);
     }
 
     private Seen onBean(Script script) {

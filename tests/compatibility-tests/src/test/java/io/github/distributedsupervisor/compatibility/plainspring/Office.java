@@ -85,10 +85,13 @@ final class Office implements AutoCloseable {
 
     /** Waits until all committed messages of a script have arrived. */
     List<String> received(Script script) {
-        await().until(() -> database.column(
-                        "select id from supervised_message where receiver = ?", "inbox:" + script.id)
-                .isEmpty());
+        awaitMessagesTo("inbox:" + script.id);
         return Inbox.RECEIVED.getOrDefault(script.id, List.of());
+    }
+
+    void awaitMessagesTo(String receiver) {
+        await().until(() -> database.column("select id from supervised_message where receiver = ?", receiver)
+                .isEmpty());
     }
 
     FailedMessage awaitMessage(Script script, FailedMessage.Status status) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
-import io.github.distributedsupervisor.operations.FailedMessage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -182,11 +181,15 @@ class RoutingIT {
 
     @Test
     void aSendWithoutATransactionNeverGoesToAnotherDatabase() throws Throwable {
-        Tenant.with("copy", () -> office.send(script, "for a receiver that cannot commit there"));
+        script.method = () -> office.note(script, "mail");
 
-        assertThat(copy.column("select id from supervised_message")).isEmpty();
-        assertThat(office.awaitMessage(script, FailedMessage.Status.DEAD_LETTER).cause())
-                .contains("another database");
+        Tenant.with("copy", () -> {
+            office.messagesTo(script).runWithoutTransaction(script.id);
+            return null;
+        });
+
+        office.awaitMessagesTo("desk:" + script.id);
+        assertThat(copy.notes(script)).containsExactly("mail");
     }
 
     @ParameterizedTest
