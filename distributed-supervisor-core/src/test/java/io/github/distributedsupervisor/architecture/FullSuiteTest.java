@@ -19,6 +19,7 @@ class FullSuiteTest {
     void scriptsNameEachLongTestThatNoPatternSelects() throws IOException {
         List<String> faults = longTests("tests/multi-jvm-tests");
         List<String> starter = longTests("distributed-supervisor-spring-boot-starter");
+        List<String> libraries = longTests("tests/compatibility-tests");
         String name = "\\b([A-Z]\\w+IT)\\b";
         List<String> named =
                 Stream.concat(find(name, ".ci/full"), find(name, ".ci/run")).toList();
@@ -31,7 +32,7 @@ class FullSuiteTest {
                 .filteredOn(test -> !test.startsWith("MariaDb"))
                 .isNotEmpty()
                 .isSubsetOf(named);
-        assertThat(named).allMatch(test -> faults.contains(test) || starter.contains(test));
+        assertThat(named).allMatch(test -> faults.contains(test) || starter.contains(test) || libraries.contains(test));
     }
 
     @Test
