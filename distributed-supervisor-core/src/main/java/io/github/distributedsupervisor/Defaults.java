@@ -31,7 +31,8 @@ public enum Defaults {
 
     /**
      * Recommended. In addition to {@link #V0_4}, the time of the cluster catches up when the clocks of a node and of the
-     * database are both ahead of it, as after the machines were suspended.
+     * database are both ahead of it, as after the machines were suspended. A rollback is no crash or restart in meters, events
+     * and the history, and a job that throws {@code RetryLaterException} is retried.
      */
     V0_5("v0.5");
 

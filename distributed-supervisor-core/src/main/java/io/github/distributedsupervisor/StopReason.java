@@ -10,7 +10,7 @@ public enum StopReason {
     NODE_STOPPING,
     /** The child called {@link ChildContext#stop()}. */
     NORMAL,
-    /** The child threw an unchecked exception or called {@link ChildContext#stopAbnormally}. */
+    /** The child threw an unchecked exception or called {@link ChildContext#stopAbnormally}, or its turn was rolled back. */
     CRASHED,
     /**
      * The child was idle for the time given by {@link ChildSpec#passivateAfter(java.time.Duration)}; the next message

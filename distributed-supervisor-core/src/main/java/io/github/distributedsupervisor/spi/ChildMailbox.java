@@ -38,6 +38,20 @@ public interface ChildMailbox {
      */
     CompletableFuture<@Nullable Void> submit(Task task);
 
+    /**
+     * Keeps an object for the instances that replace this one after a rollback, such as the times of a periodic task. It is
+     * forgotten when the child crashes, stops or leaves this node.
+     *
+     * @param <T> the class of the object
+     * @param key names the object
+     * @param first is kept if the key has no object yet
+     * @return the kept object; by default {@code first}
+     * @since 0.5.0
+     */
+    default <T> T keptAcrossRollbacks(Object key, T first) {
+        return first;
+    }
+
     /** Code that runs like a message. */
     @FunctionalInterface
     interface Task {

@@ -27,7 +27,7 @@ class PackagesTest {
 
     enum InternalPackage {
         SUPPORT,
-        TRANSACTIONS,
+        TRANSACTIONS(SUPPORT),
         GROUP(SUPPORT),
         RECORDS(SUPPORT, TRANSACTIONS),
         STORE(SUPPORT, TRANSACTIONS, GROUP, RECORDS),

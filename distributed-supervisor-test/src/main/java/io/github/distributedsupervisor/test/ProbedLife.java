@@ -19,7 +19,7 @@ import io.github.distributedsupervisor.internal.calls.CallRules;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.ChildProcess;
 import io.github.distributedsupervisor.internal.child.ChildThreads;
-import io.github.distributedsupervisor.internal.child.Crash;
+import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.OnceCall;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
@@ -32,6 +32,7 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
+import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
@@ -110,11 +111,12 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     /** What the last start has thrown, if that is an answer. */
     private Reply.@Nullable Failed answerOfStart;
     /** What has ended the last instance. */
-    private Crash crash = Crash.PLAIN;
+    private InstanceEnd crash = InstanceEnd.CRASH;
 
     private @Nullable Child child;
     private @Nullable StopReason stopReason;
     private @Nullable Throwable failure;
+    private long session;
     private int restarts;
     /** The number of the next message. Each claim creates a new mailbox, which begins with 0. */
     private long sequence;
@@ -187,7 +189,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         @Override
         public void failedToStart(RunningChild process, Throwable thrown) {
             failure = thrown;
-            crash = process.crash();
+            crash = process.instanceEnd();
             answerOfStart = process.answerOfStart();
             super.failedToStart(process, thrown);
         }
@@ -195,7 +197,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         @Override
         public void ended(RunningChild process, StopReason reason, @Nullable Throwable thrown) {
             stopReason = reason;
-            crash = process.crash();
+            crash = process.instanceEnd();
             failure = thrown == null ? failure : thrown;
             super.ended(process, reason, thrown);
         }
@@ -464,8 +466,22 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         streams.transmit(
                 ProbedStreams.NODE,
                 new Envelope(
-                        name(), kind, payload, NEVER.toMillis(), List.of(), ProbedStreams.NODE, 0, sequence++, headers),
-                replyTo,
+                        name(),
+                        kind,
+                        payload,
+                        NEVER.toMillis(),
+                        List.of(),
+                        ProbedStreams.NODE,
+                        session,
+                        sequence++,
+                        headers),
+                reply -> {
+                    if (reply instanceof Reply.Lost) { // as a channel does
+                        session++;
+                        sequence = 0;
+                    }
+                    replyTo.accept(reply);
+                },
                 host::deliver);
         thread.runAll();
     }
@@ -539,7 +555,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     Optional<Duration> restartsIn() {
         long usual = RestartDelay.millis(
                 RestartBackOff.DEFAULT, name(), record.history().failures());
-        long delay = crash == Crash.SETBACK ? Math.min(usual, LONGEST_SETBACK_MILLIS) : usual;
+        HostedChild hosted = host.find(name());
+        long delay = crash.counts() || hosted == null ? usual : hosted.pauseMillis();
         return record.phase() == Phase.RESTARTING
                 ? Optional.of(Duration.ofMillis(record.changedAt() + delay - time.epochMillis()))
                 : Optional.empty();

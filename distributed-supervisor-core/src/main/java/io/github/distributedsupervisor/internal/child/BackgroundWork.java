@@ -60,6 +60,7 @@ public final class BackgroundWork {
 
     private static final class Open {
         final Set<Activity> activities = new HashSet<>();
+        final Set<Activity> indirect = new HashSet<>();
         final Queue<Runnable> steps = new ArrayDeque<>();
         /** Steps that the open answer of a child may depend on, because the same message has begun them. */
         final Queue<Step> ofAnswer = new ArrayDeque<>();
@@ -101,15 +102,49 @@ public final class BackgroundWork {
 
     public synchronized void remove(Activity activity) {
         open().activities.remove(activity);
+        open().indirect.remove(activity);
+        turns.changes.hasIndirectStreams(!open().indirect.isEmpty());
     }
 
     /** Cancels the source of an activity on the child's thread, ahead of messages and also while an answer is open. */
     public void cancel(Activity activity) {
         thread.order(() -> {
             remove(activity);
-            cancelSource(activity);
+            cancelSources(List.of(activity), !hasStopped());
             stateMayHaveChanged();
         });
+    }
+
+    private synchronized boolean hasStopped() {
+        return stopped != null;
+    }
+
+    /** A transactional child saves only in turns: its stop saves nothing, and the next turn may roll back. */
+    private void cancelSources(List<Activity> activities, boolean stateCounts) {
+        Runnable all = () -> activities.forEach(this::cancelSource);
+        if (stateCounts
+                && !activities.isEmpty()
+                && child.isTransactional()
+                && !ending.isRequested()
+                && !turns.anyOpen()) {
+            turns.take(Work.of(all));
+        } else {
+            all.run();
+        }
+    }
+
+    /** Called for each element or end of a stream that waits for saves. */
+    public void emitted() {
+        if (isOwnThread()) {
+            turns.changes.emitted();
+        }
+    }
+
+    /** Notes that the publisher of such a stream works through other threads, so that any turn may have emitted into it. */
+    public synchronized void emitsIndirectly(Activity stream) {
+        if (open().activities.contains(stream) && open().indirect.add(stream)) {
+            turns.changes.hasIndirectStreams(true);
+        }
     }
 
     /** Has the state of a durable child saved, although nobody waits for that. */
@@ -260,8 +295,8 @@ public final class BackgroundWork {
         }
 
         @Override
-        public void takenBack(Throwable crash) {
-            release(crash);
+        public void notSaved(Throwable failure) {
+            release(failure);
         }
 
         @Override
@@ -276,7 +311,7 @@ public final class BackgroundWork {
                 && !child.isDisposed()
                 && reason != StopReason.FENCED
                 && reason != StopReason.SUPERSEDED;
-        end(reason, stateCounts).forEach(this::cancelSource);
+        cancelSources(end(reason, stateCounts), stateCounts);
     }
 
     /** Ends the work of an instance that has failed to start, or whose thread does not return. */
@@ -331,7 +366,8 @@ public final class BackgroundWork {
     }
 
     public boolean messageWaits() {
-        return mailbox.hasNext();
+        MessageInbox inbox = turns.transactions().inbox();
+        return mailbox.hasNext() || (inbox != null && inbox.isActive());
     }
 
     public boolean isDurable() {

@@ -36,7 +36,7 @@ final class ChildInstance {
     final InstanceState state;
     final Turns turns;
     final BackgroundWork background;
-    final Crashes crashes;
+    final TurnEnds ends;
     final FailedCommits commits;
     private final InstanceParts parts;
     private final ChildObject child;
@@ -61,13 +61,13 @@ final class ChildInstance {
         this.ending = parts.ending();
         this.state = new InstanceState(parts);
         this.reminders = new Reminders(parts.owner());
-        this.turns = new Turns(parts, state, reminders);
-        this.background = new BackgroundWork(parts, turns, reminders);
         this.commits = new FailedCommits(parts, state);
-        this.crashes = new Crashes(parts, commits);
-        this.once = new OnceCalls(parts, state, reminders, commits);
-        this.messages = new MessageHandling(parts, crashes, commits, background, once, invoker);
-        this.runs = new RunHandling(parts, timers, reminders, crashes, commits);
+        this.ends = new TurnEnds(parts, commits);
+        this.turns = new Turns(parts, state, reminders, ends);
+        this.background = new BackgroundWork(parts, turns, reminders);
+        this.once = new OnceCalls(parts, state, reminders);
+        this.messages = new MessageHandling(parts, background, once, invoker);
+        this.runs = new RunHandling(parts, timers, reminders);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
     }
@@ -81,11 +81,11 @@ final class ChildInstance {
         try {
             leaveContext = child.deriveContexts(parts.services().calls().contexts());
             child.make();
+            CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
             TransactionalCommits transactional =
-                    child.isTransactional() ? new TransactionalCommits(parts, state) : null;
-            CommitPolicy durable = transactional != null ? transactional : new CommitPolicy.Durable(parts.owner());
+                    child.isTransactional() ? new TransactionalCommits(parts, durable) : null;
             if (child.isDurable()) {
-                turns.commitBy(durable);
+                turns.commitBy(durable, transactional != null ? transactional : TurnTransactions.NONE);
             }
             endOfReads = transactional == null ? endOfReads : transactional.readLatest();
             state.continueFrom(saved);
@@ -112,7 +112,7 @@ final class ChildInstance {
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             if (e instanceof NotCommittedException) {
-                ending.regardAs(Crash.SETBACK);
+                ending.end(e, ends.ofTransientStart());
             }
             child.dispose();
             return e;
@@ -129,10 +129,10 @@ final class ChildInstance {
         try {
             child.get().onStart(context);
         } catch (Exception e) {
-            boolean listed = crashes.isListed(e);
-            boolean setBack = commits.isSetback(e, !listed, false);
+            boolean listed = ends.isListed(e);
+            boolean setBack = commits.isTransient(e, listed, false);
             if (setBack) {
-                commits.setbackOf(e);
+                parts.owner().setBack(commits.explain(TurnRules.End.TRANSIENT_FAILURE, e));
             }
             if (e instanceof RetryLaterException || setBack) {
                 throw new NotCommittedException("it cannot start now: " + LogText.explain(e), e);
@@ -173,7 +173,7 @@ final class ChildInstance {
     }
 
     void handle(Delivery delivery) {
-        MessageInbox inbox = turns.inbox();
+        MessageInbox inbox = turns.transactions().inbox();
         if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
             inbox.hinted(delivery);
         } else {
@@ -184,20 +184,23 @@ final class ChildInstance {
 
     /** Handles the next durable message. Returns false when there is none, or the mailbox has its turn. */
     boolean receive() {
-        MessageInbox inbox = turns.inbox();
+        MessageInbox inbox = turns.transactions().inbox();
         StoredMessage next = inbox == null ? null : inbox.next();
         if (inbox == null || next == null) {
             return inbox != null && inbox.wasCreatedForNothing() && endIfUnused();
         }
-        used = true;
-        MessageDelivery delivery = new MessageDelivery(parts, crashes, inbox, next);
+        MessageDelivery delivery = new MessageDelivery(parts, once, inbox, next);
         context.receives(delivery);
         turns.take(delivery);
         context.receives(null);
+        used |= delivery.hasRun();
+        if (delivery.wasDuplicate() && !inbox.isActive()) {
+            endIfUnused();
+        }
         return true;
     }
 
-    /** Two nodes may have found the same message, and the second has created its receiver again after that had ended with it. */
+    /** A message that has ended its receiver may create it again: if two nodes have found it, or if its key is sent once more. */
     private boolean endIfUnused() {
         boolean unused = !used
                 && parts.owner().owner().isFirst(parts.name(), parts.owner().incarnation())
@@ -211,7 +214,7 @@ final class ChildInstance {
 
     /** Can be called on any thread. */
     boolean hasDurableMessages() {
-        MessageInbox inbox = turns.inbox();
+        MessageInbox inbox = turns.transactions().inbox();
         return inbox != null && inbox.isActive();
     }
 
@@ -240,8 +243,10 @@ final class ChildInstance {
             }
             turns.giveUpCommits("the end of the child was not confirmed");
         }
-        Throwable failure = ending.failure();
-        ChildChange before = failure == null ? null : commits.crashed(failure);
+        if (!ending.kind().isRollback()) {
+            parts.mailbox().forgetKept();
+        }
+        ChildChange before = ending.crashed() ? commits.stateBefore() : null;
         if (before != null && mayWait && !await("the state", turns.saveAhead(before))) {
             LOG.warn("child '{}' may continue from its last checkpoint after a failed commit", child.name);
         }
@@ -275,7 +280,7 @@ final class ChildInstance {
         child.quiesce();
         reminders.take(); // they belong to a state that is not saved
         context.afterLastTurn();
-        MessageInbox inbox = turns.inbox();
+        MessageInbox inbox = turns.transactions().inbox();
         if (inbox != null) {
             inbox.stop();
         }

@@ -168,6 +168,12 @@ final class ChildObject {
         return transactional;
     }
 
+    TurnRules.ChildKind kind() {
+        return transactional
+                ? TurnRules.ChildKind.TRANSACTIONAL
+                : durable ? TurnRules.ChildKind.DURABLE : TurnRules.ChildKind.PLAIN;
+    }
+
     boolean failsOverFast() {
         return fastFailover;
     }

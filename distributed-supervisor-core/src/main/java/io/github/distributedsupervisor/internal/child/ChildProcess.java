@@ -165,7 +165,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         for (int i = 0; (i < STEPS_IN_A_ROW || isOver()) && step(log); i++) {
             Thread.interrupted();
         }
-        turns.rest();
+        turns.transactions().rest();
     }
 
     /** Runs one order or turn. Returns false when there is nothing to do. */
@@ -199,7 +199,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return endIfRequested();
         }
         // without the permit, this process may have been paused, and the child may now run on another node
-        return permitted && !turns.waitForTransaction() && takeTurn() && endIfRequested();
+        return permitted && !turns.transactions().waits() && takeTurn() && endIfRequested();
     }
 
     private void obey(Runnable order, boolean permitted) {
@@ -256,7 +256,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public boolean anyLeft() {
         boolean waiting = isOpen()
-                && !turns.waitForTransaction()
+                && !turns.transactions().waits()
                 && (mustWait()
                         ? instance.background.hasNext(holdsOtherWork())
                         : (mailbox.hasNext() && !turns.holdTooMuch())
@@ -336,7 +336,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             beginStop();
             if (!ending.crashed()) {
                 ownEnd = StopReason.NORMAL;
-            } else if (!ending.wasInterrupted()) { // else a stop has probably caused the exception
+            } else if (ending.kind().counts() && !ending.wasInterrupted()) { // else a stop has probably caused it
                 ownEnd = StopReason.CRASHED;
             }
             endByItself();
@@ -475,7 +475,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     private void beginStop() {
         stage.updateAndGet(current -> current == Stage.OVER ? current : Stage.STOPPING);
-        turns.rest();
+        turns.transactions().rest();
         turns.cutShort();
         timers.close();
     }
@@ -515,7 +515,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public void follow(Set<String> answers, Shutdown newShutdown) {
-        instance.crashes.follow(answers);
+        instance.ends.follow(answers);
         shutdown = newShutdown;
     }
 
@@ -600,7 +600,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     }
 
     @Override
-    public Crash crash() {
+    public InstanceEnd instanceEnd() {
         return ending.kind();
     }
 

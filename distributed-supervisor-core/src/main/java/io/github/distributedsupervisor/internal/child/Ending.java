@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +17,7 @@ final class Ending {
     private final Consumer<VirtualMachineError> fatal;
     private volatile boolean requested;
     private volatile @Nullable Throwable failure;
-    private volatile Crash kind = Crash.PLAIN;
+    private volatile InstanceEnd kind = InstanceEnd.CRASH;
     private volatile Termination termination = Termination.NONE;
     private volatile Heard heard = Heard.ALL;
     private volatile boolean interrupted;
@@ -77,17 +76,12 @@ final class Ending {
         requested = true;
     }
 
-    void crash(Throwable newFailure, Crash newKind) {
+    void end(Throwable newFailure, InstanceEnd newKind) {
         kind = newKind;
         crash(newFailure);
     }
 
-    /** Says what kind of exception has ended the instance, or has failed its start. */
-    void regardAs(Crash newKind) {
-        kind = newKind;
-    }
-
-    Crash kind() {
+    InstanceEnd kind() {
         return kind;
     }
 
@@ -133,9 +127,9 @@ final class Ending {
         return interrupted;
     }
 
-    /** Whether a stop or a change without confirmation has caused the crash, so that the next instance may succeed. */
-    boolean crashedThroughNoFault() {
-        return crashed() && (interrupted || Objects.equals(failure, unconfirmed));
+    /** Whether a change without confirmation has caused this exception, so that the next instance may succeed. */
+    boolean isUnconfirmed(Throwable thrown) {
+        return thrown.equals(unconfirmed);
     }
 
     /** Whether the child ends for good at its own request. */

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -32,11 +31,20 @@ final class FailedCommits {
 
     private boolean committed;
 
-    /** The last failed commit that was not taken back. */
-    private @Nullable Throwable warned;
+    /** The last exception that is known to be a failed commit. */
+    private @Nullable Throwable lastFailed;
 
     /** The state for the next instance; null when the saved one is right, or there is no better one. */
     private @Nullable ChildChange before;
+
+    /** What a failed commit has made useless. */
+    enum Loss {
+        NONE,
+        /** The changes of the turn, which can be rolled back. */
+        TURN,
+        /** All that the instance has not saved. */
+        INSTANCE
+    }
 
     FailedCommits(InstanceParts parts, InstanceState state) {
         this.child = parts.child();
@@ -57,9 +65,9 @@ final class FailedCommits {
             public void commitFailed(Throwable failure) {
                 reported = failure;
                 committed = false;
+                lastFailed = failure;
                 if (followsCommits()) {
                     before = copy;
-                    takeBack(failure);
                 } else {
                     warn(failure, "Set distributed-supervisor.defaults=v0.5, which takes them back");
                 }
@@ -91,45 +99,34 @@ final class FailedCommits {
         return committed && followsCommits() && failure.equals(reported);
     }
 
-    /**
-     * Deals with the exception that has ended a message or run. It may be the failed commit of a bean that the method has
-     * called.
-     *
-     * @param sent whether it was a message, and not work that the next instance would begin again by itself
-     */
-    void ended(Throwable failure, boolean sent) {
-        boolean known = failure.equals(reported);
-        reported = null;
-        if (!known && ending.kind() == Crash.PLAIN && isFailedCommit(failure)) {
-            failedInBean(failure);
-        }
-        if (sent && ending.kind() == Crash.FAILED_COMMIT && failure instanceof Exception) {
-            ending.regardAs(Crash.TAKEN_BACK);
-        }
+    /** A failed commit whose exception has not ended the turn, as in a {@code @Scheduled} method; null when there is none. */
+    @Nullable
+    Throwable swallowed() {
+        return reported != null && !committed && followsCommits() ? reported : null;
     }
 
-    /** Only a durable child is known to have a state from before the method. Another would lose more than the message. */
-    private void failedInBean(Throwable failure) {
-        if (followsCommits() && child.isDurable()) {
-            takeBack(failure);
-        } else if (followsCommits() && ending.terminates()) {
-            ending.crash(failure);
-        } else if (!ending.crashed()) {
+    /**
+     * Looks at the exception that has ended a turn. It may be the failed commit of a bean that the method has called. Then only a
+     * durable child is known to have a state from before the method. Another would lose more than the turn.
+     */
+    Loss lossBy(Throwable failure, boolean expected) {
+        boolean ofMethod = swallowed() != null;
+        boolean ofBean = !failure.equals(reported) && isFailedCommit(failure);
+        reported = null;
+        if (ofMethod || (ofBean && followsCommits() && child.isDurable())) {
+            return Loss.TURN;
+        }
+        if (ofBean && followsCommits() && ending.terminates()) {
+            return Loss.INSTANCE;
+        }
+        if (ofBean && expected) {
             warn(
                     failure,
                     "Change the child only after that commit, or put @Transactional on the method of the child"
                             + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.5")
                             + ", which takes them back");
         }
-    }
-
-    /** Takes back what a call of a durable child has changed, because its caller is going to repeat it. */
-    void putOff(String why) {
-        ending.crash(new RetryLaterException(why), Crash.PUT_OFF);
-    }
-
-    private void takeBack(Throwable failure) {
-        ending.crash(failure, Crash.FAILED_COMMIT);
+        return Loss.NONE;
     }
 
     private void warn(Throwable failure, String advice) {
@@ -139,20 +136,17 @@ final class FailedCommits {
                 name(),
                 FailureText.summaryOf(failure),
                 advice);
-        warned = failure;
     }
 
-    private boolean isFailedCommit(Throwable failure) {
+    boolean isFailedCommit(Throwable failure) {
         ChildFactory factory = child.maker.factory();
-        return factory != null && !child.isTransactional() && factory.isFailedCommit(failure);
+        return failure.equals(lastFailed)
+                || (factory != null && !child.isTransactional() && factory.isFailedCommit(failure));
     }
 
-    /** Called when an exception ends the instance. Returns the state from before a failed commit, for the next one. */
+    /** The state from before a failed commit, for the next instance. */
     @Nullable
-    ChildChange crashed(Throwable failure) {
-        if (ending.kind() == Crash.PLAIN && (failure.equals(warned) || isFailedCommit(failure))) {
-            ending.regardAs(Crash.FAILED_COMMIT);
-        }
+    ChildChange stateBefore() {
         return before;
     }
 

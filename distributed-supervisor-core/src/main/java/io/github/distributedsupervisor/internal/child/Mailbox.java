@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class Mailbox {
     private final Map<String, Position> senders = new HashMap<>(2);
     private final int capacity;
     private final SharedSpace.Part space;
+    private Map<Object, Object> kept = Map.of();
     private Door door = Door.OPEN;
     private Reply.Refused refusal = Reply.Refused.NOT_HERE;
     private volatile @Nullable Delivery takenCall;
@@ -152,6 +154,31 @@ public final class Mailbox {
         if (taken != null) {
             taken.reply(new Reply.Lost(why));
         }
+    }
+
+    /**
+     * Keeps the order of a sender that is going to retry a call: takes its later messages, and accepts no more of that session. The
+     * result refuses them, so that they are sent again behind that call.
+     */
+    synchronized Runnable takeLaterThan(Envelope retried) {
+        Position expected = senders.get(retried.sender());
+        if (expected != null && expected.session == retried.session()) {
+            expected.sequence = -1;
+        }
+        Consumer<Reply> later = take(each -> each.task() == null
+                && each.envelope().sender().equals(retried.sender())
+                && each.envelope().session() == retried.session());
+        return () -> later.accept(Reply.Refused.OUT_OF_ORDER);
+    }
+
+    /** See {@link ChildMailbox#keptAcrossRollbacks}. */
+    synchronized Object keep(Object key, Object first) {
+        kept = kept.isEmpty() ? new HashMap<>(2) : kept;
+        return Objects.requireNonNullElse(kept.putIfAbsent(key, first), first);
+    }
+
+    synchronized void forgetKept() {
+        kept = Map.of();
     }
 
     /** Refuses the messages whose senders have stopped waiting, and frees their memory. */

@@ -1,16 +1,17 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
+import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -29,26 +30,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageDelivery implements Work {
 
-    private enum Outcome {
-        DELIVERED,
-        /** The child has thrown an answer, or has asked for the rollback. */
-        REFUSED,
-        /** It uses up an attempt. */
-        FAILED,
-        /** This version of the application cannot handle it, and a later one may. */
-        UNTRIED,
-        /** A conflict, a time limit or an outage, which uses up no attempt. */
-        SET_BACK
-    }
-
     private final InstanceParts parts;
     private final ProcessServices services;
-    private final Crashes crashes;
+    private final OnceCalls once;
     private final MessageInbox inbox;
     private final StoredMessage message;
-    private Outcome outcome = Outcome.DELIVERED;
-    private @Nullable Throwable failure;
-    private boolean leftNothing;
+    private Stage stage = Stage.WAITING;
+
+    /** Null until the turn has ended, and for a duplicate. */
+    private @Nullable EndOfTurn turn;
+
+    /** Null unless it has a request key. */
+    private OnceCalls.@Nullable Begun receipt;
+
+    /** Why this version of the application cannot handle it. A later one may. */
+    private @Nullable Throwable unreadable;
+
+    private enum Stage {
+        WAITING,
+        DUPLICATE,
+        IN_TRANSACTION,
+        /** Its method may act on another system. */
+        WITHOUT_TRANSACTION
+    }
 
     // null if it cannot be handled here
     private @Nullable MessageContent content;
@@ -58,16 +62,17 @@ final class MessageDelivery implements Work {
     private @Nullable Runnable leaveContext;
     private MessageObserver.@Nullable Handling observer;
 
-    MessageDelivery(InstanceParts parts, Crashes crashes, MessageInbox inbox, StoredMessage message) {
+    MessageDelivery(InstanceParts parts, OnceCalls once, MessageInbox inbox, StoredMessage message) {
         this.parts = parts;
         this.services = parts.services();
-        this.crashes = crashes;
+        this.once = once;
         this.inbox = inbox;
         this.message = message;
         try {
             read();
         } catch (Throwable e) {
-            cannotTry(e);
+            parts.ending().reportIfFatal(e);
+            unreadable = e;
         }
     }
 
@@ -90,10 +95,17 @@ final class MessageDelivery implements Work {
         method = found;
     }
 
-    private void cannotTry(Throwable why) {
-        parts.ending().reportIfFatal(why);
-        outcome = Outcome.UNTRIED;
-        failure = why;
+    @Override
+    public WorkKind kind() {
+        return WorkKind.MESSAGE;
+    }
+
+    boolean hasRun() {
+        return turn != null || unreadable != null;
+    }
+
+    boolean wasDuplicate() {
+        return stage == Stage.DUPLICATE;
     }
 
     @Override
@@ -120,14 +132,37 @@ final class MessageDelivery implements Work {
         try {
             if (content != null) {
                 leaveContext = parts.child().contexts().restore(content.headers());
+                OnceCalls.Verdict verdict = once.admitMessage(call, content.headers());
+                if (verdict instanceof OnceCalls.Answered answered) {
+                    return withKnownKey(answered.reply());
+                }
+                receipt = (OnceCalls.Begun) verdict;
                 observe(content);
                 return Admission.RUN;
             }
         } catch (RuntimeException e) {
-            cannotTry(e);
+            unreadable = e;
         }
-        finished();
+        note(MessageFailure.untried(message, LogText.explain(Objects.requireNonNull(unreadable)), now()));
         return Admission.SKIPPED;
+    }
+
+    /** @param reply what a call with this request key would get */
+    private Admission withKnownKey(@Nullable Reply reply) {
+        if (reply instanceof Reply.Failed failed && failed.type().equals(Rejection.FULL.type())) {
+            note(MessageFailure.untried(message, "its receiver " + failed.message(), now()));
+            return Admission.SKIPPED;
+        }
+        if (reply instanceof Reply.Failed failed && failed.type().equals(Rejection.KEY_REUSED.type())) {
+            note(MessageFailure.refusal(message, "its receiver " + failed.message()));
+            return Admission.SKIPPED;
+        }
+        stage = Stage.DUPLICATE;
+        return Admission.ANSWERED;
+    }
+
+    private long now() {
+        return services.time().epochMillis();
     }
 
     private void observe(MessageContent read) {
@@ -147,83 +182,58 @@ final class MessageDelivery implements Work {
     }
 
     @Override
-    public boolean isCrash(Throwable thrown) {
-        return !parts.child().isRefusal(parts.child().get(), thrown) && crashes.isCrash(thrown);
+    public void begins(boolean inTransaction) {
+        stage = inTransaction ? Stage.IN_TRANSACTION : Stage.WITHOUT_TRANSACTION;
     }
 
+    /** A message that has failed leaves its key free, so that an operator can retry it. */
     @Override
-    public boolean isChosen(Throwable thrown) {
-        return crashes.isListed(thrown);
-    }
-
-    @Override
-    public void threw(Throwable thrown, boolean isCrash) {
-        failure = thrown;
-        if (thrown instanceof UncallableException) {
-            outcome = Outcome.UNTRIED;
-        } else {
-            boolean passes = thrown instanceof RetryLaterException || thrown instanceof InterruptedException;
-            outcome = isCrash || passes ? Outcome.FAILED : Outcome.REFUSED;
-        }
-    }
-
-    @Override
-    public void rolledBack() {
-        outcome = outcome == Outcome.DELIVERED ? Outcome.REFUSED : outcome;
-    }
-
-    @Override
-    public void setBack(Setback setback) {
-        outcome = Outcome.SET_BACK;
-        leftNothing = setback.effect() == Setback.Effect.NONE;
-        failure = new RetryLaterException(setback.why());
-    }
-
-    @Override
-    public boolean notBegun(Setback setback) {
-        setBack(setback);
-        return true;
-    }
-
-    /** Its attempts limit a message, so its crashes do not count against the child. */
-    @Override
-    public void takenBack(Throwable crash) {
-        if (outcome != Outcome.SET_BACK) {
-            outcome = Outcome.FAILED;
-            failure = crash;
-            if (FatalError.of(crash) == null) {
-                parts.ending().regardAs(Crash.OF_MESSAGE);
-            }
+    public void ended(EndOfTurn newTurn) {
+        turn = newTurn;
+        if (receipt != null && newTurn.savesAll()) {
+            once.end(receipt, new Reply.Answer(Payload.NULL), newTurn);
+        } else if (receipt != null) {
+            once.cancel(receipt);
         }
     }
 
     @Override
     public void finished() {
         if (observer != null) {
-            observer.ended(failure);
+            observer.ended(turn == null ? null : turn.failure());
         }
+        if (turn == null || turn.savesAll()) {
+            inbox.handled();
+        } else {
+            failed(turn);
+        }
+    }
+
+    private void failed(EndOfTurn ended) {
+        Throwable failure = ended.failure();
         String cause = failure == null ? "its method has asked for a rollback" : LogText.explain(failure);
-        long now = services.time().epochMillis();
-        switch (outcome) {
-            case DELIVERED -> inbox.handled();
-            case REFUSED -> note(MessageFailure.refusal(message, cause));
-            case FAILED ->
+        switch (ended.outcome().retry()) {
+            case NO, SOON -> {} // it stays the next one
+            case BACK_OFF -> backOff(ended);
+            case ATTEMPT -> note(MessageFailure.ofAttempt(message, cause, inbox.table.retries(), now()));
+            case SET_ASIDE ->
                 note(
-                        failure instanceof BrokenTransactionException
-                                ? new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause)
-                                : MessageFailure.ofAttempt(message, cause, inbox.table.retries(), now));
-            case UNTRIED -> note(MessageFailure.untried(message, cause, now));
-            case SET_BACK -> noteSetback(cause, now);
+                        failure instanceof UncallableException
+                                ? MessageFailure.untried(message, cause, now())
+                                : MessageFailure.refusal(message, cause));
+            case DEAD_LETTER -> note(new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause));
         }
     }
 
     /** The note delays the next attempt. It also shows operators a message that never gets through, and lets them discard it. */
-    private void noteSetback(String cause, long now) {
-        if (parts.ending().crashed()
-                && !parts.ending().wasInterrupted()
-                && parts.owner().owner().outage() == null) {
-            save(MessageFailure.ofSetback(message, cause, leftNothing, inbox.table.retries(), now));
+    private void backOff(EndOfTurn ended) {
+        if (parts.ending().wasInterrupted() || parts.owner().owner().outage() != null) {
+            return;
         }
+        boolean leftNothing = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT;
+        save(MessageFailure.ofSetback(
+                message, "its receiver " + ended.why(), leftNothing, inbox.table.retries(), now()));
+        inbox.readAgain();
     }
 
     private boolean save(MessageFailure noted) {

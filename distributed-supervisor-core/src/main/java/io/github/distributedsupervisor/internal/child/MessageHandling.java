@@ -7,12 +7,14 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.Thrown;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
+import io.github.distributedsupervisor.internal.child.TurnRules.Caller;
+import io.github.distributedsupervisor.internal.child.TurnRules.Retry;
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -34,24 +36,14 @@ final class MessageHandling {
     private final InstanceParts parts;
     private final ChildObject child;
     private final ProcessServices services;
-    private final Crashes crashes;
-    private final FailedCommits commits;
     private final BackgroundWork background;
     private final OnceCalls once;
     private final Invoker invoker;
 
-    MessageHandling(
-            InstanceParts parts,
-            Crashes crashes,
-            FailedCommits commits,
-            BackgroundWork background,
-            OnceCalls once,
-            Invoker invoker) {
+    MessageHandling(InstanceParts parts, BackgroundWork background, OnceCalls once, Invoker invoker) {
         this.parts = parts;
         this.child = parts.child();
         this.services = parts.services();
-        this.crashes = crashes;
-        this.commits = commits;
         this.background = background;
         this.once = once;
         this.invoker = invoker;
@@ -77,7 +69,6 @@ final class MessageHandling {
         private @Nullable Reply reply;
 
         private @Nullable Throwable failure;
-        private boolean refused;
 
         Message(Delivery delivery) {
             this.delivery = delivery;
@@ -162,15 +153,18 @@ final class MessageHandling {
         }
 
         @Override
-        public void begins() {
+        public void begins(boolean inTransaction) {
             if (!envelope.kind().isAnswered() && envelope.kind() != Envelope.Kind.STREAM_SIGNAL) {
                 delivery.reply(Reply.Accepted.INSTANCE);
             }
         }
 
         @Override
-        public boolean hasCaller() {
-            return delivery.hasCaller();
+        public WorkKind kind() {
+            if (task != null) {
+                return WorkKind.EVENT;
+            }
+            return !delivery.hasCaller() ? WorkKind.CAST : receipt == null ? WorkKind.CALL : WorkKind.ONCE_CALL;
         }
 
         @Override
@@ -193,10 +187,40 @@ final class MessageHandling {
         }
 
         @Override
-        public void returned(@Nullable Object result) {
-            if (envelope.kind().isAnswered()) {
-                conclude(answerOf(task != null ? null : result));
+        public void ended(EndOfTurn turn) {
+            failure = turn.failure();
+            if (!delivery.hasCaller() && turn.outcome().retry() != Retry.NO) {
+                putBack(); // no sender would retry it
+                return;
             }
+            if (failure != null && !delivery.hasCaller() && turn.outcome().caller() == Caller.OUTCOME) {
+                LOG.warn(
+                        "child '{}' threw an exception while it handled a message that needs no answer",
+                        child.name,
+                        failure);
+            }
+            if (envelope.kind().isAnswered()) {
+                reply = replyTo(turn);
+                if (receipt != null) {
+                    once.end(receipt, reply, turn);
+                }
+            }
+        }
+
+        /** The sender retries a call with a receipt whose answer is lost. */
+        private Reply replyTo(EndOfTurn turn) {
+            Throwable thrown = turn.failure();
+            if (thrown == null) {
+                return answerOf(task != null ? null : turn.result());
+            }
+            String why = "child '" + child.name + "' on node '"
+                    + services.node().get().name() + "' " + turn.why();
+            return switch (turn.outcome().retry() == Retry.NO ? turn.outcome().caller() : Caller.UNKNOWN) {
+                case OUTCOME -> failureOf(thrown, false, turn.refused());
+                case CRASH -> failureOf(thrown, true, false);
+                case RETRY_LATER -> Reply.Failed.of(new RetryLaterException(why), false);
+                case UNKNOWN -> new Reply.Lost(why);
+            };
         }
 
         private Reply answerOf(@Nullable Object result) {
@@ -213,18 +237,6 @@ final class MessageHandling {
         }
 
         @Override
-        public boolean isCrash(Throwable thrown) {
-            refused = !child.isDisposed() && child.isRefusal(child.get(), thrown);
-            return !refused && crashes.isCrash(thrown);
-        }
-
-        @Override
-        public boolean isChosen(Throwable thrown) {
-            return crashes.isListed(thrown)
-                    || (hasCaller() && !(thrown instanceof RuntimeException || DatabaseExceptions.isOne(thrown)));
-        }
-
-        @Override
         public void withholdResult() {
             if (receipt != null) {
                 once.replaceAnswer(receipt, Reply.Accepted.INSTANCE);
@@ -235,88 +247,35 @@ final class MessageHandling {
         @Override
         public boolean afterCommit(@Nullable Object result, @Nullable Throwable thrown) {
             failure = thrown;
-            if (!hasCaller()) {
+            if (!delivery.hasCaller()) {
                 return false;
             }
-            refused = thrown != null && child.isRefusal(child.get(), thrown);
-            reply = thrown == null ? answerOf(result) : failureOf(thrown, false);
+            reply = thrown == null ? answerOf(result) : failureOf(thrown, false, child.isRefusal(child.get(), thrown));
             return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
         }
 
-        @Override
-        public void threw(Throwable thrown, boolean isCrash) {
-            failure = thrown;
-            commits.ended(thrown, task == null);
-            if (!delivery.hasCaller() && !parts.ending().crashed()) {
-                LOG.warn(
-                        "child '{}' threw an exception while it handled a message that needs no answer",
-                        child.name,
-                        thrown);
-            }
-            if (!envelope.kind().isAnswered()) {
-                return;
-            }
+        private Reply failureOf(Throwable thrown, boolean isCrash, boolean refused) {
             if (thrown instanceof UncallableException) {
-                conclude(new Reply.Invalid(FailureText.messageOf(thrown)));
-            } else {
-                conclude(failureOf(thrown, isCrash));
+                return new Reply.Invalid(FailureText.messageOf(thrown));
             }
-        }
-
-        private Reply failureOf(Throwable thrown, boolean isCrash) {
             Thrown copy = task != null ? null : services.calls().writer().write(thrown);
             return Reply.Failed.of(thrown, isCrash, refused, copy);
-        }
-
-        /** The sender repeats a call that has a receipt. Another call runs at most once, so its caller decides. */
-        @Override
-        public void setBack(Setback setback) {
-            String why = "child '" + child.name + "' on node '"
-                    + services.node().get().name() + "' " + setback.why();
-            failure = new RetryLaterException(why);
-            if (receipt != null) {
-                once.cancel(receipt);
-            }
-            if (envelope.kind().isAnswered()) {
-                reply = receipt != null || setback.effect() == Setback.Effect.UNKNOWN
-                        ? new Reply.Lost(why)
-                        : Reply.Failed.of(failure, false);
-            }
-        }
-
-        @Override
-        public boolean notBegun(Setback setback) {
-            setBack(setback);
-            if (delivery.hasCaller()) {
-                send(Objects.requireNonNull(reply));
-            } else {
-                putBack(); // nobody would repeat it
-            }
-            return !delivery.hasCaller();
-        }
-
-        /** The receipt is complete before the turn's change is collected. */
-        private void conclude(Reply given) {
-            reply = receipt == null ? given : once.end(receipt, given);
         }
 
         @Override
         public void cutShort() {
             String why = "the child stopped before its answer was complete";
             failure = new CancellationException(why);
-            conclude(new Reply.Lost(why));
-            send(Objects.requireNonNull(reply));
+            if (receipt != null) {
+                once.close(receipt);
+            }
+            send(new Reply.Lost(why));
             finished();
         }
 
         @Override
         public boolean showsState() {
             return reply != null && task == null;
-        }
-
-        @Override
-        public boolean answersWithException() {
-            return reply instanceof Reply.Failed && task == null;
         }
 
         @Override
@@ -332,18 +291,15 @@ final class MessageHandling {
             return new HeldReply(ready, delivery, receipt == null ? List.of() : receipt.repetitions());
         }
 
-        /** An answer that a reentrant child completes after its crash has no state behind it. */
         @Override
-        public void takenBack(Throwable crash) {
+        public void notSaved(Throwable cause) {
             if (reply != null) {
-                send(reply instanceof Reply.Answer && task == null ? new Reply.Lost("the child has crashed") : reply);
-            }
-        }
-
-        @Override
-        public void notCaptured(Throwable cause) {
-            if (reply != null) {
-                send(Reply.Failed.of(cause, true));
+                // taken before the reply, upon which the sender may send again
+                Runnable later = receipt != null && reply instanceof Reply.Lost
+                        ? parts.mailbox().takeLaterThan(envelope)
+                        : () -> {};
+                send(reply);
+                later.run();
             }
         }
 
@@ -369,11 +325,6 @@ final class MessageHandling {
                     leaveContext.run();
                 }
             }
-        }
-
-        @Override
-        public boolean isRepeated() {
-            return receipt != null;
         }
     }
 

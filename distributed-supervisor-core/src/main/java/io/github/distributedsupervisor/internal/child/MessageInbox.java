@@ -115,6 +115,11 @@ final class MessageInbox {
         endBatch(DONE);
     }
 
+    /** The row of the next message has changed. */
+    void readAgain() {
+        batch.clear();
+    }
+
     /** The next instance goes on. */
     void stop() {
         served.addAll(unread);

@@ -6,6 +6,8 @@ import io.github.distributedsupervisor.internal.calls.DefaultMethods;
 import io.github.distributedsupervisor.internal.calls.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.calls.Rejection;
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.state.Receipts;
@@ -44,7 +46,6 @@ final class OnceCalls {
         // what the child was like before, for a call that turns out to have no effect
         private byte @Nullable [] state;
         private int reminderChanges;
-        private int step;
 
         private Begun(Receipts.Id id, Receipts.Receipt receipt, long keepMillis, long deadline) {
             this.id = id;
@@ -62,19 +63,17 @@ final class OnceCalls {
     private final ProcessServices services;
     private final InstanceState state;
     private final Reminders reminders;
-    private final FailedCommits commits;
     private Map<String, OnceMethod> methods = Map.of();
     private Map<String, DefaultMethods.HiddenKey> hiddenKeys = Map.of();
 
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
 
-    OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders, FailedCommits commits) {
+    OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders) {
         this.parts = parts;
         this.services = parts.services();
         this.state = state;
         this.reminders = reminders;
-        this.commits = commits;
     }
 
     /** Reads the annotations of a new child's class. */
@@ -138,6 +137,23 @@ final class OnceCalls {
         return reply != null ? new Answered(reply) : begin(call, method.keepMillis(), deadline);
     }
 
+    /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
+    @Nullable
+    Verdict admitMessage(@Nullable Object[] message, Map<String, String> headers) {
+        OnceMethod method = methods.get(message[0]);
+        String key = method == null ? null : method.keyIn(message);
+        if (method == null || key == null || key.isBlank()) {
+            return null;
+        }
+        OnceCall call =
+                Objects.requireNonNull(OnceCall.of(method, null, message, headers, services.calls(), services.codec()));
+        state.receipts().prune(services.time().receiptMillis());
+        Reply reply = replyWithoutRunning(call, state.receipts());
+        return reply != null
+                ? new Answered(reply)
+                : begin(call, method.keepMillis(), services.time().epochMillis());
+    }
+
     private Reply cannotPromise(Rejection rejection, @Nullable Object method, String why) {
         return Reply.Failed.of(
                 rejection, onThisNode() + " cannot promise that " + method + " takes effect once, because " + why);
@@ -196,9 +212,8 @@ final class OnceCalls {
                 state.receipts().bytesOfDetails() < services.calls().once().maxBytes();
         Begun begun =
                 new Begun(call.id(), call.openReceipt(until(keepMillis, deadline), withFields), keepMillis, deadline);
-        begun.state = state.lastOrCurrent();
+        begun.state = call.id().isKey() ? state.lastOrCurrent() : null;
         begun.reminderChanges = reminders.changes();
-        begun.step = parts.thread().step();
         state.receipts().put(begun.receipt);
         running = running instanceof HashMap ? running : new HashMap<>();
         running.put(call.id(), begun);
@@ -209,28 +224,24 @@ final class OnceCalls {
         return Math.max(services.time().epochMillis() + keepMillis, deadline + MARGIN_MILLIS);
     }
 
-    /** Completes the receipt of a call, and returns the reply for its caller. */
-    Reply end(Begun call, Reply given) {
-        Ending ending = parts.ending();
-        running.remove(call.id);
-        call.repetitions.forEach(parts.mailbox()::release);
-        if (given instanceof Reply.Failed && ending.wasInterrupted()) {
-            ending.takeBack(); // a stop can cause any exception
+    /** Completes the receipt of a call, or forgets it. */
+    void end(Begun call, Reply reply, EndOfTurn turn) {
+        close(call);
+        // the caller's own retry of a call without a key has a new number, so that receipt can stay
+        boolean freesKey =
+                call.id.isKey() && (turn.end() == End.RETRY_LATER || (isRefusal(reply) && hasChangedNothing(call)));
+        if (freesKey || turn.outcome().saved() == Saved.NOTHING) {
+            cancel(call);
+        } else {
+            keep(call, KeptAnswer.of(reply, services.codec()));
         }
-        Reply reply = ending.crashedThroughNoFault() ? new Reply.Lost("the child was stopped during the call") : given;
-        boolean retried = false;
-        if (reply instanceof Reply.Failed failed && Rejection.isRetryLater(failed)) {
-            retried = true;
-            rollBack(call, failed.message());
+    }
+
+    /** Leaves the receipt without an answer. */
+    void close(Begun call) {
+        if (running.remove(call.id) != null) {
+            call.repetitions.forEach(parts.mailbox()::release);
         }
-        // the caller's retry of a call without a key has a new number, so its receipt can stay
-        if (call.id.isKey() && (retried || (isRefusal(reply) && hasChangedNothing(call)))) {
-            state.receipts().cancel(call.id);
-        } else if (!ending.crashed() && !(reply instanceof Reply.Lost)) {
-            byte[] answer = KeptAnswer.of(reply, services.codec());
-            state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
-        }
-        return reply;
     }
 
     /** Changes the receipt of a call that has ended. Returns whether it had another answer. */
@@ -240,16 +251,12 @@ final class OnceCalls {
         if (kept == null || Arrays.equals(kept.answer(), answer)) {
             return false;
         }
-        state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
+        keep(call, answer);
         return true;
     }
 
-    private void rollBack(Begun call, String why) {
-        boolean ranAlone = !parts.child().traits().reentrant()
-                || call.step == parts.thread().step();
-        if (ranAlone && !parts.ending().crashed() && (reminders.anyUncommitted() || !isAsBefore(call))) {
-            commits.putOff(why);
-        }
+    private void keep(Begun call, byte[] answer) {
+        state.receipts().put(call.receipt.ended(until(call.keepMillis, call.deadline), answer));
     }
 
     private boolean hasChangedNothing(Begun call) {
@@ -258,7 +265,7 @@ final class OnceCalls {
 
     /** Forgets a call that has had no effect. */
     void cancel(Begun call) {
-        running.remove(call.id);
+        close(call);
         state.receipts().cancel(call.id);
     }
 

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -100,7 +101,8 @@ final class ProcessContext implements ChildContext {
 
     @Override
     public DistributedSupervisor supervisor() {
-        return services.supervisor().get();
+        DistributedSupervisor ofNode = services.supervisor().get();
+        return parts.child().isDurable() ? SupervisorOfChild.of(ofNode, name()) : ofNode;
     }
 
     @Override

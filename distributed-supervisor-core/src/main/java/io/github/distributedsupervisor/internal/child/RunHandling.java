@@ -2,6 +2,9 @@ package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.Retry;
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -20,18 +23,11 @@ final class RunHandling {
     private final InstanceParts parts;
     private final ChildTimers timers;
     private final Reminders reminders;
-    private final Crashes crashes;
-    private final FailedCommits commits;
 
-    /** The last run that threw an exception. */
-    private RunningChild.@Nullable DueRun interrupted;
-
-    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders, Crashes crashes, FailedCommits commits) {
+    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders) {
         this.timers = timers;
         this.parts = parts;
         this.reminders = reminders;
-        this.crashes = crashes;
-        this.commits = commits;
     }
 
     Work workFor(RunningChild.DueRun run) {
@@ -44,6 +40,7 @@ final class RunHandling {
         private final RunningChild.DueRun due;
         private final long firedAt;
         private ChildChange.@Nullable EndOfRun end;
+        private Retry retry = Retry.NO;
 
         Run(RunningChild.DueRun due, long firedAt) {
             this.due = due;
@@ -78,83 +75,59 @@ final class RunHandling {
         }
 
         @Override
-        public void returned(@Nullable Object result) {
-            boolean takenBack = parts.ending().crashed() && parts.child().isDurable();
-            reminders.runEnded(takenBack ? null : end(null));
+        public WorkKind kind() {
+            return WorkKind.RUN;
         }
 
         @Override
-        public boolean isCrash(Throwable failure) {
-            return crashes.isCrash(failure);
+        public boolean isRetry() {
+            return due.isRetry();
         }
 
         @Override
-        public boolean isChosen(Throwable thrown) {
-            return crashes.isListed(thrown);
+        public void ended(EndOfTurn turn) {
+            retry = turn.outcome().retry();
+            Throwable failure = turn.failure();
+            if (failure != null) {
+                log(turn, failure);
+            }
+            // the summary is short enough for the record
+            String problem = failure == null
+                    ? null
+                    : FailureText.failureOf(failure, 0, firedAt).summary();
+            Long again = turn.savesAll() && parts.ending().terminates() ? null : reminders.again();
+            end = retry == Retry.NO ? due.ended(firedAt, problem, again) : null;
+            reminders.runEnded(end);
         }
 
-        @Override
-        public void threw(Throwable failure, boolean isCrash) {
-            commits.ended(failure, false);
-            if (parts.ending().crashed()) {
-                reminders.runEnded(null);
-            } else if (wasOnlyInterrupted(failure)) {
-                LOG.warn(
-                        "child '{}' was interrupted in its run '{}', which will be repeated", parts.name(), due.name());
-                reminders.runEnded(null);
-                if (parts.child().isDurable() && parts.ending().wasInterrupted()) {
-                    parts.ending().takeBack(); // or the repetition would begin with a half-changed state
-                }
-                due.notDone();
-            } else {
+        private void log(EndOfTurn turn, Throwable failure) {
+            if (retry == Retry.NO) {
                 LOG.warn(
                         "child '{}' threw an exception in its schedule or reminder '{}'",
                         parts.name(),
                         due.name(),
                         failure);
-                // the summary is short enough for the record
-                reminders.runEnded(
-                        end(FailureText.failureOf(failure, 0, firedAt).summary()));
+            } else if (turn.end() == End.INTERRUPTION) {
+                LOG.warn(
+                        "child '{}' was interrupted in its run '{}', which will be repeated", parts.name(), due.name());
+            } else if (retry == Retry.BACK_OFF) {
+                LOG.info(
+                        "child '{}' is going to retry its run '{}': {}",
+                        parts.name(),
+                        due.name(),
+                        LogText.explain(failure));
             }
-        }
-
-        @Override
-        public void setBack(Setback setback) {
-            reminders.runEnded(null);
-        }
-
-        @Override
-        public boolean notBegun(Setback setback) {
-            reminders.runEnded(null);
-            due.notDone();
-            return false;
-        }
-
-        @Override
-        public void takenBack(Throwable crash) {
-            end = null;
         }
 
         @Override
         public void finished() {
             if (end != null) {
                 due.report(end);
+            } else if (retry == Retry.BACK_OFF) {
+                due.backOff();
+            } else if (retry == Retry.SOON && !parts.ending().crashed()) {
+                due.notDone();
             }
-        }
-
-        private ChildChange.@Nullable EndOfRun end(@Nullable String problem) {
-            end = due.ended(firedAt, problem, parts.ending().terminates() ? null : reminders.again());
-            return end;
-        }
-
-        /**
-         * A stop can cause any exception, such as one of a socket. Without a stop, the child may have interrupted itself,
-         * so such a run is repeated only once.
-         */
-        private boolean wasOnlyInterrupted(Throwable failure) {
-            boolean first = !due.equals(interrupted);
-            interrupted = due;
-            return parts.ending().wasInterrupted() || (failure instanceof InterruptedException && first);
         }
     }
 }

@@ -137,9 +137,9 @@ public interface RunningChild {
         return false;
     }
 
-    /** What kind of exception has ended the child, if one has. Any thread. */
-    default Crash crash() {
-        return Crash.PLAIN;
+    /** What kind of failure has ended the instance, if one has. Any thread. */
+    default InstanceEnd instanceEnd() {
+        return InstanceEnd.CRASH;
     }
 
     /** Captures the state between two messages, if the child has worked since the last such capture. Any thread. */
@@ -194,6 +194,16 @@ public interface RunningChild {
          * by the next instance.
          */
         void notDone();
+
+        /** Like {@link #notDone}, with a delay that grows with each attempt. */
+        default void backOff() {
+            notDone();
+        }
+
+        /** Whether an earlier attempt has backed off. */
+        default boolean isRetry() {
+            return false;
+        }
     }
 
     /**

@@ -24,6 +24,12 @@ record TaskMailbox(String name, Mailbox mailbox, ProcessServices services) imple
     }
 
     @Override
+    @SuppressWarnings("unchecked") // each key has objects of one class
+    public <T> T keptAcrossRollbacks(Object key, T first) {
+        return (T) mailbox.keep(key, first);
+    }
+
+    @Override
     public CompletableFuture<@Nullable Void> submit(Task task) {
         Envelope envelope;
         try {

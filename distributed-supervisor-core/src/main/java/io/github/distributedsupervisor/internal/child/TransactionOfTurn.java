@@ -35,9 +35,10 @@ final class TransactionOfTurn {
 
     /** What has become of the transaction. */
     enum Result {
-        /** Advice has answered or refused the call before the transaction. */
-        NOT_REACHED,
+        /** The method has none, or advice has answered or refused the call before it. */
+        NONE,
         NOT_BEGUN,
+        OPEN,
         ROLLED_BACK,
         /** The commit was refused, or its outcome is unknown. */
         COMMIT_FAILED,
@@ -49,19 +50,19 @@ final class TransactionOfTurn {
 
         default void begins() {}
 
-        default boolean mayCommit(@Nullable Throwable failure) {
+        default boolean mayCommit(@Nullable Object value, @Nullable Throwable failure) {
             return failure == null;
         }
 
         /** Called when the application has sent all its SQL. */
-        ChildChange collect(@Nullable Object value, @Nullable Throwable failure);
+        ChildChange collect();
     }
 
     private final InstanceParts parts;
     private final CommitPolicy.Durable saves;
     private final Transactions.Boundary boundary;
     private final @Nullable StoredMessage received;
-    private Result result = Result.NOT_REACHED;
+    private Result result = Result.NONE;
     private @Nullable Transaction transaction;
 
     /** What the advice outside the transaction has got from it. */
@@ -81,6 +82,12 @@ final class TransactionOfTurn {
     /** Calls a method with its advice. */
     @Nullable
     Object call(Transactions.Code withAdvice, Turn turn) throws Throwable {
+        String outage = parts.owner().owner().outage();
+        if (outage != null) {
+            result = Result.NOT_BEGUN;
+            thrown = new NotCommittedException("the database does not answer: " + outage);
+            throw thrown;
+        }
         CurrentChild.set(InTransaction.AROUND);
         try {
             return completed(boundary.call(parts.child().get(), withAdvice, method -> around(method, turn)));
@@ -89,6 +96,26 @@ final class TransactionOfTurn {
                 LOG.warn("advice has failed after a transaction of child '{}' had committed", parts.name(), e);
             }
             throw e;
+        } finally {
+            CurrentChild.set(InTransaction.NO);
+        }
+    }
+
+    /** Commits a turn whose method has run without a transaction. Returns null, or why that has failed. */
+    @Nullable
+    Throwable commitAfterMethod(Runnable statements, Turn turn) {
+        try {
+            around(
+                    () -> {
+                        statements.run();
+                        return null;
+                    },
+                    turn);
+            return null;
+        } catch (Throwable e) {
+            return result == Result.NOT_BEGUN
+                    ? new NotCommittedException("it cannot begin a transaction: " + LogText.explain(e), e)
+                    : e;
         } finally {
             CurrentChild.set(InTransaction.NO);
         }
@@ -106,6 +133,7 @@ final class TransactionOfTurn {
             result = Result.NOT_BEGUN;
             thrown = null;
             transaction = parts.child().maker.watch(boundary.begin(parts.name()));
+            result = Result.OPEN;
             CurrentChild.set(InTransaction.OPEN);
             return runIn(transaction, method, turn);
         } catch (Throwable e) {
@@ -150,9 +178,9 @@ final class TransactionOfTurn {
     private void end(Transaction open, Turn turn, @Nullable Object value, @Nullable Throwable failure) {
         result = Result.ROLLED_BACK;
         try {
-            if (turn.mayCommit(failure) && !open.mustRollBack(failure)) {
+            if (turn.mayCommit(value, failure) && !open.mustRollBack(failure)) {
                 result = Result.COMMIT_FAILED;
-                new Commit(open, () -> turn.collect(value, failure)).run();
+                new Commit(open, turn::collect).run();
             }
         } finally {
             if (result == Result.ROLLED_BACK) {

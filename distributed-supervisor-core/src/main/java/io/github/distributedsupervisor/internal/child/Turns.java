@@ -1,11 +1,13 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
-import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.child.TransactionOfTurn.Result;
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
+import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the turns of one instance. A turn is one message, timer, run, merge or background step, and {@link #take} shows
- * it from top to bottom: admit it, run it, collect its change, commit that, and release its answer. Only a transaction blocks.
+ * it from top to bottom: admit it, run it, and carry out what {@link TurnRules} says about its end. Only a transaction blocks.
  * Used on the child's thread only, except where noted.
  */
 final class Turns {
@@ -28,6 +30,9 @@ final class Turns {
     /** The time that a reentrant child which wants to end gets for its other open answers, such as those to long polls. */
     private static final Duration OTHER_ANSWERS = Duration.ofSeconds(1);
 
+    final TurnChanges changes;
+
+    private final TurnEnds ends;
     private final ChildObject child;
     private final Ending ending;
     private final InstanceState state;
@@ -37,9 +42,7 @@ final class Turns {
     private final ProcessServices services;
     private final HeldAnswers held;
     private volatile CommitPolicy policy;
-
-    /** The policy if the child is transactional. */
-    private volatile @Nullable TransactionalCommits transactional;
+    private volatile TurnTransactions transactions = TurnTransactions.NONE;
 
     /** The turns that wait for a stage. Created on first use, because most children answer at once. */
     private Set<Work> open = Set.of();
@@ -65,7 +68,9 @@ final class Turns {
         DURABLE_MESSAGE
     }
 
-    Turns(InstanceParts parts, InstanceState state, Reminders reminders) {
+    Turns(InstanceParts parts, InstanceState state, Reminders reminders, TurnEnds ends) {
+        this.ends = ends;
+        this.changes = new TurnChanges(parts, state, reminders);
         this.child = parts.child();
         this.ending = parts.ending();
         this.thread = parts.thread();
@@ -78,16 +83,15 @@ final class Turns {
     }
 
     /** Called before the first turn, when the class of the child is known. */
-    void commitBy(CommitPolicy newPolicy) {
+    void commitBy(CommitPolicy newPolicy, TurnTransactions newTransactions) {
         policy = newPolicy;
-        transactional = newPolicy instanceof TransactionalCommits commits ? commits : null;
+        transactions = newTransactions;
     }
 
     // ---- one turn
 
     void take(Work work) {
-        TransactionalCommits commits = transactional;
-        if (commits != null && !commits.mayBegin(work.method())) {
+        if (!transactions.mayBegin(work)) {
             work.putBack();
             waiting = work.durableMessage() != null
                     ? Waiting.DURABLE_MESSAGE
@@ -98,20 +102,12 @@ final class Turns {
         CurrentChild current = enter(work);
         try {
             switch (work.admit()) {
-                case RUN -> {
-                    if (commits == null) {
-                        run(work);
-                    } else {
-                        runTransactional(work, commits);
-                    }
-                }
-                case ANSWERED -> finish(work);
+                case RUN -> run(work);
+                case ANSWERED -> save(work);
                 case SKIPPED -> {}
             }
         } finally {
-            if (commits != null) {
-                commits.end();
-            }
+            leave();
             current.leave();
             work.left();
         }
@@ -123,11 +119,24 @@ final class Turns {
                 child.name, delivery == null ? List.of() : delivery.envelope().callers());
     }
 
+    private void leave() {
+        transactions.end();
+        if (!anyOpen) {
+            changes.end();
+        }
+    }
+
     private void run(Work work) {
+        changes.begin(work);
+        TransactionOfTurn transaction = transactions.ofMethod(work);
+        if (transaction != null) {
+            runIn(transaction, work);
+            return;
+        }
         Object result = null;
         Throwable failure = null;
         try {
-            work.begins();
+            work.begins(false);
             result = work.run();
             if (result instanceof CompletionStage<?> stage) {
                 keepOpen(work, stage.toCompletableFuture());
@@ -136,78 +145,81 @@ final class Turns {
         } catch (Throwable e) {
             failure = e;
         }
-        conclude(work, result, failure);
+        conclude(work, result, failure, Result.NONE);
     }
 
-    private void conclude(Work work, @Nullable Object result, @Nullable Throwable thrown) {
-        Throwable failure = ended(work, result, thrown);
-        TransactionalCommits commits = transactional;
-        if (commits != null && !anyOpen && commits.endsInTransaction()) {
-            commitAfterMethod(work, failure, commits);
-        } else {
-            finish(work);
-        }
+    private EndOfTurn endOf(Work work, @Nullable Object result, @Nullable Throwable failure, Result transaction) {
+        return ends.of(work, result, failure, transaction, transactions, failure == null || changes.ranAlone());
     }
 
-    /** Tells the work how it has ended, and returns its failure. */
-    private @Nullable Throwable ended(Work work, @Nullable Object result, @Nullable Throwable failure) {
-        if (failure != null) {
-            failed(work, failure);
-            return failure;
-        }
+    private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure, Result transaction) {
+        EndOfTurn turn = endOf(work, result, failure, transaction);
         try {
-            work.returned(result);
-            return null;
+            work.ended(turn);
         } catch (Throwable e) { // a codec of the application can throw anything
-            return ended(work, null, e);
+            turn = endOf(work, null, e, transaction);
+            work.ended(turn);
         }
+        carryOut(work, turn);
     }
 
-    private void failed(Work work, Throwable failure) {
-        boolean isCrash = work.isCrash(failure);
-        TransactionalCommits commits = transactional;
-        if (commits != null && commits.isSetback(failure, isCrash, work.isChosen(failure))) {
-            Setback setback = commits.setbackOf(failure);
-            ending.crash(failure, Crash.SETBACK);
-            work.setBack(setback);
+    private void carryOut(Work work, EndOfTurn turn) {
+        if (turn.savesAll()) {
+            save(work);
             return;
         }
-        if (isCrash) {
-            ending.crash(failure);
+        transactions.dropSent();
+        ends.warnOfDatabase(work, turn);
+        Instance instance = turn.outcome().instance();
+        if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
+            ends.endInstance(turn);
         }
-        work.threw(failure, isCrash);
-    }
-
-    private void finish(Work work) {
-        Throwable crash = ending.failure();
-        if (crash != null && policy.savesState()) {
-            takeBack(work, crash);
-        } else if (work.commits() || (transactional != null && !anyOpen)) { // a rollback must find no earlier change
-            commitAndRelease(work);
+        if (turn.outcome().saved() == Saved.ANSWER) {
+            release(work, commit(changes.answerAlone(), work.showsState()));
+        } else if (child.failsOverFast() && work.showsState() && turn.why().isEmpty()) {
+            release(work, commit(ChildChange.NONE, true)); // its exception can come from an outdated state
+        } else {
+            work.notSaved(Objects.requireNonNull(turn.failure()));
+        }
+        if (turn.end() == End.NO_TRANSACTION && !work.kind().hasCaller()) {
+            transactions.pause();
         }
         work.finished();
     }
 
-    /** The exception of a crash can come from an outdated state too. That of a setback says nothing about the state. */
-    private void takeBack(Work work, Throwable crash) {
-        if (child.failsOverFast() && work.answersWithException() && ending.kind() != Crash.SETBACK) {
-            release(work, commit(ChildChange.NONE, true));
+    private void save(Work work) {
+        TransactionOfTurn transaction = anyOpen ? null : transactions.afterMethod();
+        if (transaction != null) {
+            Throwable failure = transaction.commitAfterMethod(transactions::insertSent, this::collectAll);
+            if (failure == null) {
+                committed(work, false);
+            } else {
+                conclude(work, null, failure, Result.COMMIT_FAILED);
+            }
+        } else if (work.commits() || (child.isTransactional() && !anyOpen)) { // a rollback must find no earlier change
+            commitAndRelease(work);
         } else {
-            work.takenBack(crash);
+            work.finished();
         }
     }
 
     private void commitAndRelease(Work work) {
         CompletableFuture<Checkpoint> commit;
         try {
-            // a child that terminates itself commits its last turns together with its end
-            commit = ending.terminates() ? termination() : commit(collect(policy.savesState()), work.showsState());
+            commit = commitChanges(work.showsState());
         } catch (Throwable e) {
-            ending.crash(e);
-            work.notCaptured(e);
+            EndOfTurn crash = ends.ofFailedCapture(work, e);
+            work.ended(crash);
+            carryOut(work, crash);
             return;
         }
         release(work, commit);
+        work.finished();
+    }
+
+    /** A child that terminates itself commits its last turns together with its end. */
+    private CompletableFuture<Checkpoint> commitChanges(boolean showsState) {
+        return ending.terminates() ? termination() : commit(changes.collect(policy.savesState()), showsState);
     }
 
     private void release(Work work, CompletableFuture<Checkpoint> commit) {
@@ -215,10 +227,6 @@ final class Turns {
         if (answer != null) {
             held.releaseAfter(commit, answer);
         }
-    }
-
-    private ChildChange collect(boolean withState) {
-        return withState ? state.collect().then(reminders.take()) : reminders.take();
     }
 
     /**
@@ -238,128 +246,56 @@ final class Turns {
 
     // ---- a turn in a transaction
 
-    private void runTransactional(Work work, TransactionalCommits commits) {
-        Setback setback = commits.begin(work);
-        TransactionOfTurn transaction = commits.transaction();
-        if (setback != null) {
-            notBegun(work, setback, commits);
-        } else if (transaction == null) {
-            run(work);
-        } else {
-            runIn(transaction, work, commits);
-        }
-    }
-
-    private void runIn(TransactionOfTurn transaction, Work work, TransactionalCommits commits) {
+    private void runIn(TransactionOfTurn transaction, Work work) {
         Object result = null;
         Throwable thrown = null;
         try {
-            result = transaction.call(work::run, new OfMethod(work, transaction, commits));
+            result = transaction.call(work::run, new OfMethod(work, transaction));
         } catch (Throwable e) {
             thrown = e;
         }
-        Throwable failure = transaction.failure(thrown, work.hasCaller());
-        switch (transaction.result()) {
-            case NOT_REACHED -> {
-                commits.forgetTransaction();
-                work.begins();
-                conclude(work, result, thrown);
-            }
-            case NOT_BEGUN -> notBegun(work, commits.notBegun(Objects.requireNonNull(failure)), commits);
-            case ROLLED_BACK -> rolledBack(work, ended(work, result, failure), commits);
-            case COMMIT_FAILED -> commitFailed(work, result, failure, commits);
-            case COMMITTED -> {
-                boolean otherReceipt = afterAdvice(work, result, thrown);
-                transaction.changesResultLater().compareAndSet(false, otherReceipt);
-                committed(work, otherReceipt);
-            }
+        if (transaction.result() == Result.COMMITTED) {
+            boolean otherReceipt = afterAdvice(work, result, thrown);
+            transaction.changesResultLater().compareAndSet(false, otherReceipt);
+            committed(work, otherReceipt);
+            return;
         }
+        if (transaction.result() == Result.NONE) {
+            work.begins(false);
+        }
+        conclude(work, result, transaction.failure(thrown, work.kind().hasCaller()), transaction.result());
     }
 
+    /** The same rules decide inside the transaction whether it commits. */
     private final class OfMethod implements TransactionOfTurn.Turn {
         private final Work work;
         private final TransactionOfTurn transaction;
-        private final TransactionalCommits commits;
+        private @Nullable EndOfTurn turn;
 
-        OfMethod(Work work, TransactionOfTurn transaction, TransactionalCommits commits) {
+        OfMethod(Work work, TransactionOfTurn transaction) {
             this.work = work;
             this.transaction = transaction;
-            this.commits = commits;
         }
 
         @Override
         public void begins() {
-            work.begins();
+            work.begins(true);
         }
 
         @Override
-        public boolean mayCommit(@Nullable Throwable failure) {
-            return commits.mayCommit(failure)
-                    && (failure == null || !(work.isCrash(failure) || commits.isSetback(failure, false, false)));
+        public boolean mayCommit(@Nullable Object value, @Nullable Throwable failure) {
+            turn = endOf(work, value, failure, Result.OPEN);
+            return turn.savesAll();
         }
 
         @Override
-        public ChildChange collect(@Nullable Object value, @Nullable Throwable failure) {
-            if (failure == null) {
-                work.returned(value);
-            } else {
-                work.threw(failure, false);
-            }
+        public ChildChange collect() {
+            work.ended(Objects.requireNonNull(turn));
             if (transaction.changesResultLater().get()) {
                 work.withholdResult();
             }
             return collectAll();
         }
-    }
-
-    private void notBegun(Work work, Setback setback, TransactionalCommits commits) {
-        if (work.notBegun(setback)) {
-            commits.queue.pause();
-        }
-        work.finished();
-    }
-
-    /** @param failure what the method has thrown */
-    private void commitAfterMethod(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
-        if (!commits.mayCommit(failure)) {
-            commits.dropOutgoing();
-            rolledBack(work, failure, commits);
-            return;
-        }
-        TransactionOfTurn transaction = commits.afterMethod();
-        try {
-            transaction.call(Work.of(commits::insertOutgoing)::run, (value, none) -> collectAll());
-        } catch (Throwable e) {
-            boolean begun = transaction.result() != TransactionOfTurn.Result.NOT_BEGUN;
-            commitFailed(
-                    work,
-                    null,
-                    begun ? e : new NotCommittedException("it cannot begin a transaction: " + LogText.explain(e), e),
-                    commits);
-            return;
-        } finally {
-            commits.dropOutgoing();
-        }
-        committed(work, false);
-    }
-
-    private void rolledBack(Work work, @Nullable Throwable failure, TransactionalCommits commits) {
-        boolean unchanged = !ending.isRequested() && !reminders.anyPlanned() && commits.hasStateOfBefore();
-        Throwable cause = failure != null ? failure : new SupervisorException("its transaction was rolled back");
-        afterRollback(work, unchanged ? null : cause, commits);
-        work.finished();
-    }
-
-    private void commitFailed(
-            Work work, @Nullable Object result, @Nullable Throwable thrown, TransactionalCommits commits) {
-        boolean notCaptured = ending.crashed();
-        Throwable failure = ended(work, result, thrown);
-        if (!notCaptured && ending.crashed() && ending.kind() == Crash.PLAIN && failure instanceof Exception) {
-            Delivery delivery = work.delivery();
-            ending.regardAs(delivery != null && delivery.task() == null ? Crash.TAKEN_BACK : Crash.FAILED_COMMIT);
-        }
-        afterRollback(work, failure != null ? failure : new SupervisorException("its commit has failed"), commits);
-        work.finished();
     }
 
     private boolean afterAdvice(Work work, @Nullable Object result, @Nullable Throwable thrown) {
@@ -379,7 +315,7 @@ final class Turns {
             termination = commit;
         } else if (!ending.crashed()) {
             try {
-                commit = ending.terminates() ? termination() : commit(collect(true), false);
+                commit = commitChanges(false);
             } catch (Throwable e) {
                 ending.crash(e);
             }
@@ -390,7 +326,7 @@ final class Turns {
 
     private ChildChange collectAll() {
         try {
-            ChildChange change = collect(true);
+            ChildChange change = changes.collect(true);
             return ending.terminates() ? change.then(ChildChange.ofTermination(state.onlyReceipts())) : change;
         } catch (RuntimeException | Error e) {
             ending.crash(e);
@@ -398,35 +334,9 @@ final class Turns {
         }
     }
 
-    /**
-     * An answer keeps its receipt and ends its run, so that it is not repeated with another result.
-     *
-     * @param changedBy null when the instance is as before, and may go on
-     */
-    private void afterRollback(Work work, @Nullable Throwable changedBy, TransactionalCommits commits) {
-        Throwable crash = ending.failure();
-        if (crash != null) {
-            takeBack(work, crash);
-            return;
-        }
-        work.rolledBack();
-        if (changedBy != null) {
-            ending.crash(changedBy, Crash.ROLLED_BACK);
-        }
-        release(work, commit(commits.receiptsAlone().then(reminders.takeEndOfRun()), work.showsState()));
-    }
-
-    /** Null unless the child can receive durable messages. Can be called on any thread. */
-    @Nullable
-    MessageInbox inbox() {
-        TransactionalCommits commits = transactional;
-        return commits == null ? null : commits.inbox;
-    }
-
-    /** Whether the next turn waits for a save or for a connection. Can be called on any thread. */
-    boolean waitForTransaction() {
-        TransactionalCommits commits = transactional;
-        return commits != null && commits.queue.waits();
+    /** Can be called on any thread. */
+    TurnTransactions transactions() {
+        return transactions;
     }
 
     Waiting waiting() {
@@ -435,28 +345,19 @@ final class Turns {
 
     /** From when it is known that the child may start as such. Can be called on any thread. */
     boolean areTransactional() {
-        return transactional != null;
-    }
-
-    /** Called when the child gives its thread back, or begins to stop. */
-    void rest() {
-        TransactionalCommits commits = transactional;
-        if (commits != null) {
-            commits.queue.release();
-        }
+        return transactions instanceof TransactionalCommits;
     }
 
     // ---- commits outside the end of a turn
 
     /** Commits the state and all else that the child has changed so far. */
     CompletableFuture<Checkpoint> checkpoint() {
-        TransactionalCommits commits = transactional;
-        if (commits != null && commits.endsInTransaction()) {
+        if (transactions.endsInTransaction()) {
             throw new IllegalStateException(
                     "child '" + child.name + "' must not call checkpoint() from a method that has"
                             + " @Transactional or a durable message. Its turn commits as a whole when the method ends");
         }
-        return commit(collect(true), true);
+        return commit(changes.collect(true), true);
     }
 
     CompletableFuture<Checkpoint> saveAhead(ChildChange change) {
@@ -535,7 +436,11 @@ final class Turns {
         asker = ending.isRequested() ? work : asker; // no turn begins after that request
         mailbox.retain(Objects.requireNonNull(work.delivery()));
         if (child.traits().reentrant() && !stage.isDone() && reminders.anyUncommitted()) {
-            finish(Work.of(() -> {})); // the stage may wait for one of these reminders, which must be written to run
+            conclude(
+                    Work.of(() -> {}),
+                    null,
+                    null,
+                    Result.NONE); // the stage may wait for one of these reminders, which must be written to run
         }
         Executor next = stage.isDone() ? Runnable::run : thread::order;
         var unused = stage.whenCompleteAsync(
@@ -548,11 +453,8 @@ final class Turns {
         }
         close(work);
         boolean wrapped = failure instanceof CompletionException && failure.getCause() != null;
-        conclude(work, result, failure != null && wrapped ? failure.getCause() : failure);
-        TransactionalCommits commits = transactional;
-        if (commits != null) {
-            commits.end();
-        }
+        conclude(work, result, failure != null && wrapped ? failure.getCause() : failure, Result.NONE);
+        leave();
     }
 
     private void close(Work work) {
@@ -578,7 +480,7 @@ final class Turns {
         List<Work> unfinished = List.copyOf(open);
         boolean halfDone = ending.terminates()
                 ? anyOpen && !openTurnsAreLimited
-                : unfinished.stream().anyMatch(Work::isRepeated);
+                : unfinished.stream().anyMatch(work -> work.kind() == WorkKind.ONCE_CALL);
         if (halfDone && policy.savesState()) {
             ending.takeBack();
         }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ interface Work {
         ANSWERED,
         /** Nothing more is to be done in this turn. */
         SKIPPED
+    }
+
+    /** Known after {@link #admit}. */
+    default WorkKind kind() {
+        return WorkKind.TIMER;
     }
 
     /** The message behind this work; null for other work. */
@@ -41,24 +47,20 @@ interface Work {
         return Admission.RUN;
     }
 
+    /** Whether an earlier attempt of this run has asked for a retry. */
+    default boolean isRetry() {
+        return false;
+    }
+
     /** Called when it is certain that the work is not put back. */
-    default void begins() {}
+    default void begins(boolean inTransaction) {}
 
     /** Runs the code of the child. If the result is a stage, the turn stays open until that is complete. */
     @Nullable
     Object run() throws Throwable;
 
-    default void returned(@Nullable Object result) {}
-
-    /** Returns whether the exception is a crash. */
-    default boolean isCrash(Throwable failure) {
-        return true;
-    }
-
-    /** Whether an exception that is no crash is the result of the work, even if a conflict has caused it. */
-    default boolean isChosen(Throwable failure) {
-        return false;
-    }
+    /** Prepares its answer, its receipt or the end of its run. Called again if the commit of these fails. */
+    default void ended(EndOfTurn turn) {}
 
     /** Keeps its result out of its receipt until {@link #afterCommit}. */
     default void withholdResult() {}
@@ -68,24 +70,7 @@ interface Work {
         return false;
     }
 
-    default boolean hasCaller() {
-        return false;
-    }
-
-    default void threw(Throwable failure, boolean isCrash) {}
-
-    /** Called instead of {@link #threw} when a conflict or an outage has taken the turn back. */
-    default void setBack(Setback setback) {}
-
-    /** Its transaction was rolled back without a crash. */
-    default void rolledBack() {}
-
-    /** Called instead of {@link #run} when its transaction could not begin. Returns whether it was put back. */
-    default boolean notBegun(Setback setback) {
-        return false;
-    }
-
-    /** Called instead of {@link #returned} when the instance stops while the turn is open. */
+    /** Called instead of {@link #ended} when the instance stops while the turn is open. */
     default void cutShort() {}
 
     /** False when its changes are committed together with those of a later turn. */
@@ -98,34 +83,19 @@ interface Work {
         return false;
     }
 
-    /** Whether that answer is an exception, which its caller also gets after a crash. */
-    default boolean answersWithException() {
-        return false;
-    }
-
     /** What waits for the commit; null when nothing does. */
     default HeldAnswers.@Nullable Answer answer() {
         return null;
     }
 
-    /** Called instead of the release of its answer when its changes were taken back. */
-    default void takenBack(Throwable crash) {}
+    /** Called instead of the release of its answer when nothing is saved. */
+    default void notSaved(Throwable failure) {}
 
-    /** Called instead of the release of its answer when the state could not be captured, which is a crash. */
-    default void notCaptured(Throwable failure) {
-        takenBack(failure);
-    }
-
-    /** The turn is over, although its answer may still wait. */
+    /** The turn is over, although its answer may still wait. The work arranges for its retry now. */
     default void finished() {}
 
     /** The thread leaves this work, whose turn may still be open. */
     default void left() {}
-
-    /** Whether its caller repeats it if the answer is lost. */
-    default boolean isRepeated() {
-        return false;
-    }
 
     /** An action of the child, such as a timer. Any exception is a crash. */
     static Work of(Runnable action) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -97,12 +98,17 @@ public final class RunPlanner {
 
     /** The run that is due first; null when nothing is planned, or all is paused. */
     public static @Nullable PlannedRun first(StoredSpec spec) {
+        return first(spec, PlannedRun::next);
+    }
+
+    /** The same for runs that may be delayed. */
+    public static @Nullable PlannedRun first(StoredSpec spec, ToLongFunction<PlannedRun> dueAt) {
         if (spec.paused()) {
             return null;
         }
         PlannedRun first = null;
         for (PlannedRun run : spec.runs()) {
-            if (run.next() != NEVER && (first == null || run.next() < first.next())) {
+            if (run.next() != NEVER && (first == null || dueAt.applyAsLong(run) < dueAt.applyAsLong(first))) {
                 first = run;
             }
         }

@@ -15,8 +15,19 @@ import org.jspecify.annotations.Nullable;
 /** Tells listeners what happens to children. The methods do not block. Any thread. */
 public record ChildEvents(EventDispatcher dispatcher) {
 
+    /** Listeners do not hear of an instance that replaces one whose end was kept from them. */
     void started(HostedChild child, StartReason reason) {
-        tell(child, 0, (listener, id, type) -> listener.childStarted(id, type, reason));
+        if (!child.knownAsRunning) {
+            child.knownAsRunning = true;
+            tell(child, 0, (listener, id, type) -> listener.childStarted(id, type, reason));
+        }
+    }
+
+    /** Called when no instance runs. Tells the end of one that a rollback has ended, and that gets no successor now. */
+    void notRenewed(HostedChild child, StopReason reason) {
+        if (child.knownAsRunning) {
+            stopped(child, reason);
+        }
     }
 
     void stopped(HostedChild child, StopReason reason) {
@@ -25,6 +36,7 @@ public record ChildEvents(EventDispatcher dispatcher) {
 
     /** Tells only the first end of each process: a child can end by itself while it is being stopped. */
     void stopped(HostedChild child, StopReason reason, @Nullable Throwable failure, long failureBytes) {
+        child.knownAsRunning = false;
         if (child.tellsEnd()) {
             tell(child, failureBytes, (listener, id, type) -> listener.childStopped(id, type, reason, failure));
         }

@@ -5,9 +5,9 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.Confirmation;
-import io.github.distributedsupervisor.internal.child.Crash;
 import io.github.distributedsupervisor.internal.child.Delivery;
 import io.github.distributedsupervisor.internal.child.HeldRecord;
+import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.RunningChild;
@@ -329,7 +329,9 @@ public class ChildHost implements ProcessOwner {
         ChildFailure failure = thrown == null ? null : crash(process, thrown);
         long thrownBytes = FailureText.bytesOf(thrown);
         life.onControl(process, child -> {
-            events.stopped(child, reason, thrown, thrownBytes);
+            if (process.instanceEnd().reported()) {
+                events.stopped(child, reason, thrown, thrownBytes);
+            }
             life.ended(child, reason, failure);
         });
     }
@@ -337,10 +339,11 @@ public class ChildHost implements ProcessOwner {
     /** Logs a crash. Not called on the control thread, because the methods of an exception can be user code. */
     private ChildFailure crash(RunningChild process, Throwable thrown) {
         HostedChild child = children.of(process);
-        if (process.crash() == Crash.ROLLED_BACK) {
-            LOG.debug("child '{}' continues from its last commit", process.name(), thrown);
-        } else if (child != null && !child.leaving() && process.crash() != Crash.SETBACK) {
-            LOG.warn("child '{}' crashed{}", child.name, process.crash().advice(thrown), thrown);
+        InstanceEnd end = process.instanceEnd();
+        if (end.warning() == InstanceEnd.Warning.NONE) {
+            LOG.debug("child '{}' {}", process.name(), end.describe(thrown), thrown);
+        } else if (child != null && !child.leaving()) {
+            LOG.warn("child '{}' {}", child.name, end.describe(thrown), thrown);
         }
         return FailureText.failureOf(thrown, process.incarnation(), time.epochMillis());
     }

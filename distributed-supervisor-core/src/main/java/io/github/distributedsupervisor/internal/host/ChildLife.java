@@ -219,6 +219,9 @@ final class ChildLife {
         if (child.leaving()) {
             return; // the running stop does the rest
         }
+        if (child.process().instanceEnd().reported()) {
+            events.notRenewed(child, StopReason.CRASHED);
+        }
         Reply.Failed answer = child.process().answerOfStart();
         if (thrown instanceof ChildDeclinedException) {
             LOG.info("child '{}' declined to start: {}", child.name, failure.message());
@@ -256,7 +259,7 @@ final class ChildLife {
         if (child.leaving()) {
             // the running stop does the rest, unless it is given up
             child.endsWhileLeaving(() -> ended(child, reason, failure));
-        } else if ((failure != null && !child.process().crash().counts())
+        } else if ((failure != null && !child.process().instanceEnd().counts())
                 || RestartDelay.isRestarted(child.record().spec().restart(), reason)) {
             restart(child, failure);
         } else {
@@ -292,8 +295,9 @@ final class ChildLife {
     }
 
     private void restart(HostedChild child, @Nullable ChildFailure failure) {
-        CrashRestarts.Decision decision =
-                restarts.decide(child.record(), child.process().crash(), failure, child.ends(time.millis()));
+        CrashRestarts.Decision decision = restarts.decide(
+                child.record(), child.process().instanceEnd(), failure, child.ends(time.millis()), child.rollbacks);
+        child.rollbacks = decision.rollbacks();
         if (decision.quarantine()) {
             quarantine(child, decision.history());
             return;
@@ -390,6 +394,7 @@ final class ChildLife {
         child.leaves();
         Stop stop = departure.stop();
         if (stop == null) {
+            events.notRenewed(child, departure.kind().usualReason());
             letGo(child, departure, null, replyTo);
             return CompletableFuture.completedFuture(null);
         }

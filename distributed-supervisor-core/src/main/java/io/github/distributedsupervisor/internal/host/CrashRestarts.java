@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
-import io.github.distributedsupervisor.internal.child.Crash;
+import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
@@ -28,7 +28,18 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     private static final int MOST_SETBACKS = 6;
 
     /** The new history of the child, and whether it goes into quarantine or restarts after a delay. */
-    record Decision(RestartHistory history, boolean quarantine, long delayMillis) {}
+    record Decision(RestartHistory history, boolean quarantine, long delayMillis, Rollbacks rollbacks) {}
+
+    /**
+     * What the host remembers of the instances that rollbacks have ended. The back-off of crashes sees them as one.
+     *
+     * @param ranMillis for how long they have run together
+     * @param setbacks how many in a row have met a conflict or an outage at once
+     * @param pauseMillis the delay after the last one
+     */
+    record Rollbacks(long ranMillis, int setbacks, long pauseMillis) {
+        static final Rollbacks NONE = new Rollbacks(0, 0, 0);
+    }
 
     /** Whether a child is started again after its start has failed. */
     static boolean repeatsStart(ChildRecord record, Throwable thrown) {
@@ -47,13 +58,21 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
     }
 
     /** @param failure null after a normal stop */
-    Decision decide(ChildRecord record, Crash crash, @Nullable ChildFailure failure, long ranMillis) {
-        if (failure == null || crash.counts()) {
-            return counted(record, failure, ranMillis);
+    Decision decide(
+            ChildRecord record, InstanceEnd end, @Nullable ChildFailure failure, long ranMillis, Rollbacks earlier) {
+        long allMillis = earlier.ranMillis() + ranMillis;
+        if (failure == null || end.counts()) {
+            return counted(record, failure, allMillis);
         }
-        return crash == Crash.SETBACK
-                ? afterSetback(record, failure, ranMillis)
-                : uncounted(record, failure, ranMillis);
+        int setbacks = 0;
+        long pause = Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis); // callers can cause this as often as they like
+        if (end.kind() == InstanceEnd.Kind.TRANSIENT_FAILURE) {
+            // The delay grows while each instance fails at once. It stays short, because callers wait for the child.
+            setbacks = ranMillis > SETBACK_MILLIS ? 1 : Math.min(earlier.setbacks() + 1, MOST_SETBACKS);
+            pause = Math.min(RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), setbacks), SETBACK_MILLIS);
+        }
+        RestartHistory history = end.reported() ? record.history().restartedUncounted(failure) : record.history();
+        return new Decision(history, false, pause, new Rollbacks(allMillis, setbacks, pause));
     }
 
     private Decision counted(ChildRecord record, @Nullable ChildFailure failure, long ranMillis) {
@@ -63,25 +82,8 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
         return new Decision(
                 history,
                 history.exceeds(intensity) || endangersNodes(failure, history),
-                RestartDelay.millis(backOff, record.name(), failures));
-    }
-
-    /** For a failure that callers can cause as often as they like. */
-    private Decision uncounted(ChildRecord record, ChildFailure failure, long ranMillis) {
-        RestartHistory history = record.history();
-        return new Decision(
-                history.restartedUncounted(history.failures(), failure),
-                false,
-                Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis));
-    }
-
-    /** The delay grows while each instance fails at once. It stays short, because callers wait for the child. */
-    private Decision afterSetback(ChildRecord record, ChildFailure failure, long ranMillis) {
-        int failures =
-                ranMillis > SETBACK_MILLIS ? 1 : Math.min(record.history().failures() + 1, MOST_SETBACKS);
-        long delay = RestartDelay.millis(RestartBackOff.DEFAULT, record.name(), failures);
-        return new Decision(
-                record.history().restartedUncounted(failures, failure), false, Math.min(delay, SETBACK_MILLIS));
+                RestartDelay.millis(backOff, record.name(), failures),
+                Rollbacks.NONE);
     }
 
     /** Whether the child has caused a fatal error of the JVM for at least the second time. */

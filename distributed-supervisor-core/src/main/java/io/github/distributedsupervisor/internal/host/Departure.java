@@ -29,6 +29,17 @@ record Departure(Kind kind, @Nullable Stop stop, @Nullable String target, Change
         /** Another instance has its record. */
         REPLACEMENT;
 
+        StopReason usualReason() {
+            return switch (this) {
+                case SLEEP -> StopReason.PASSIVATED;
+                case HAND_OFF -> StopReason.HANDOFF;
+                case SHUTDOWN -> StopReason.NODE_STOPPING;
+                case REMOVAL -> StopReason.TERMINATED;
+                case FENCING -> StopReason.FENCED;
+                case REPLACEMENT -> StopReason.SUPERSEDED;
+            };
+        }
+
         /** Whether the child still belongs to this node while it stops. */
         boolean isOwned() {
             return this != FENCING && this != REPLACEMENT;

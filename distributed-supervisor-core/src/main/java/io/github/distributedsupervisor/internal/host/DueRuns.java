@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,8 @@ public final class DueRuns {
     private static final long REPEAT_MILLIS = 1_000;
     /** The delay before a run is repeated that the child has put off. */
     private static final long PUT_OFF_MILLIS = 100;
+    /** The delay of a run that asks for retries doubles from that to this. */
+    private static final long LONGEST_RETRY_MILLIS = 60_000;
     /** The delay before the next attempt to calculate the time of a run. */
     private static final long CALCULATE_AGAIN_MILLIS = 60_000;
 
@@ -86,7 +89,7 @@ public final class DueRuns {
         }
         PlannedRun first = ready ? firstOf(child) : null;
         if (first != null) {
-            child.alarm = new Alarm(Math.max(first.next(), earliest), child);
+            child.alarm = new Alarm(Math.max(dueAt(child, first), earliest), child);
             alarms.add(child.alarm);
             setTimer();
         }
@@ -96,16 +99,35 @@ public final class DueRuns {
     private static @Nullable PlannedRun firstOf(HostedChild child) {
         StoredSpec written = child.record().spec();
         List<PlannedRun> planned = child.writer.plannedSpec().runs();
-        if (planned.equals(written.runs())) {
-            return RunPlanner.first(written);
-        }
-        return RunPlanner.first(written.withRuns(
-                written.runs().stream().filter(Set.copyOf(planned)::contains).toList()));
+        StoredSpec valid = planned.equals(written.runs())
+                ? written
+                : written.withRuns(written.runs().stream()
+                        .filter(Set.copyOf(planned)::contains)
+                        .toList());
+        return RunPlanner.first(valid, run -> dueAt(child, run));
+    }
+
+    /** A run that waits for its retry lets the others pass. */
+    private static long dueAt(HostedChild child, PlannedRun run) {
+        HostedChild.RunRetry retry = child.retries.isEmpty() ? null : child.retries.get(run);
+        return retry == null ? run.next() : retry.at();
+    }
+
+    private void backOff(HostedChild child, PlannedRun run) {
+        HostedChild.RunRetry earlier = child.retries.get(run);
+        int failures = earlier == null ? 0 : earlier.failures();
+        long delay = (long) Math.min((double) LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
+        child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
+        child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay));
+        changed(child, true);
     }
 
     /** Called when a change of the child's reminders, or the end of its run, is written. */
     void changed(HostedChild child, boolean runEnded) {
         child.inRun = runEnded ? null : child.inRun;
+        if (!child.retries.isEmpty()) {
+            child.retries.keySet().retainAll(Set.copyOf(child.record().spec().runs()));
+        }
         setAlarm(child);
     }
 
@@ -159,9 +181,11 @@ public final class DueRuns {
 
     private void runDue(HostedChild child, long now) {
         PlannedRun run = firstOf(child);
-        if (run == null || run.next() > now || !child.is(HostedChild.Stage.RUNNING)) {
+        if (run == null || dueAt(child, run) > now || !child.is(HostedChild.Stage.RUNNING)) {
             setAlarm(child);
-        } else if (child.inRun == null && RunPlanner.isSkipped(run, now)) { // else a crash interrupted the run
+        } else if (child.inRun == null
+                && !child.retries.containsKey(run)
+                && RunPlanner.isSkipped(run, now)) { // else it has begun before
             child.inRun = child.process();
             PlannedRun next = RunPlanner.skip(run, now);
             logMissed(child, run, next);
@@ -172,7 +196,7 @@ public final class DueRuns {
                     child.record().spec(), run, over, null); // if this fails, the run would be repeated for ever
             child.inRun = child.process();
             child.touchedMillis = time.millis();
-            begin(new GivenRun(this, child, child.process(), run));
+            begin(new GivenRun(this, child, child.process(), run, child.retries.containsKey(run)));
         }
     }
 
@@ -202,7 +226,8 @@ public final class DueRuns {
     }
 
     /** A run that was given to a child. Its methods are called on the child's thread. */
-    private record GivenRun(DueRuns runs, HostedChild child, RunningChild process, PlannedRun run) implements DueRun {
+    private record GivenRun(DueRuns runs, HostedChild child, RunningChild process, PlannedRun run, boolean isRetry)
+            implements DueRun {
 
         @Override
         public String name() {
@@ -244,6 +269,11 @@ public final class DueRuns {
         @Override
         public void notDone() {
             repeatAfter(REPEAT_MILLIS);
+        }
+
+        @Override
+        public void backOff() {
+            runs.onControl(this, () -> runs.backOff(child, run));
         }
 
         private void repeatAfter(long millis) {

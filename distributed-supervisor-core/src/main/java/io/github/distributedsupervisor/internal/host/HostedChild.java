@@ -8,8 +8,10 @@ import io.github.distributedsupervisor.internal.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ public final class HostedChild {
 
     /** When the next run of a child is due, in epoch millis. */
     record Alarm(long at, HostedChild child) {}
+
+    /** How often a run has asked for a retry, and when it gets the next one, in epoch millis. */
+    record RunRetry(int failures, long at) {}
 
     private static final long NOT_OPEN = Long.MIN_VALUE;
 
@@ -68,6 +73,15 @@ public final class HostedChild {
     @Nullable
     RunningChild inRun;
 
+    /** The runs that have asked for a retry. */
+    Map<StoredSpec.PlannedRun, RunRetry> retries = Map.of();
+
+    /** What the rollbacks since its last crash have left. */
+    CrashRestarts.Rollbacks rollbacks = CrashRestarts.Rollbacks.NONE;
+
+    /** Whether the last that the listeners have heard is its start. */
+    boolean knownAsRunning;
+
     /** The last process whose end was told to the listeners. */
     private @Nullable RunningChild toldEnd;
 
@@ -94,6 +108,11 @@ public final class HostedChild {
 
     public ChildRecord record() {
         return writer.record();
+    }
+
+    /** The delay of the start that follows its last rollback. */
+    public long pauseMillis() {
+        return rollbacks.pauseMillis();
     }
 
     private void runAs(RunningChild next) {

@@ -87,6 +87,7 @@ public final class IdleChildren {
                 && child.mailbox.size() == 0
                 && !child.process().hasTimers()
                 && !child.process().delaysStop()
+                && !child.process().hasCrashed() // its end is on the way, and a sleep would hide it
                 && !child.process().isSaving()
                 && !hasRunSoon.test(child);
     }

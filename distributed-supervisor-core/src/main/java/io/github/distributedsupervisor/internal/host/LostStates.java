@@ -25,7 +25,9 @@ record LostStates(ChildEvents events) {
      */
     void check(HostedChild child, RunningChild.Stopped stopped, Shutdown limits, @Nullable DrainTime drain) {
         RunningChild process = child.process();
-        if (stopped.state() != null || !(child.abandoned() || process.hasCrashed())) {
+        if (stopped.state() != null
+                || !(child.abandoned()
+                        || (process.hasCrashed() && process.instanceEnd().counts()))) {
             return;
         }
         if (process.ownEnd() == StopReason.CRASHED) {

@@ -50,8 +50,8 @@ public record RestartHistory(
     }
 
     /** Adds a restart that does not count for the intensity. */
-    public RestartHistory restartedUncounted(int newFailures, ChildFailure failure) {
-        return new RestartHistory(restarts + 1, newFailures, recent, with(failure), suspicion, movedAt);
+    public RestartHistory restartedUncounted(ChildFailure failure) {
+        return new RestartHistory(restarts + 1, failures, recent, with(failure), suspicion, movedAt);
     }
 
     /** Whether there were more restarts than the intensity allows. */

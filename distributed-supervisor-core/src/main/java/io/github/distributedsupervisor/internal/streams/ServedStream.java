@@ -97,6 +97,10 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
         return source;
     }
 
+    synchronized boolean waitsForSaves() {
+        return saving != Saving.NEVER;
+    }
+
     synchronized boolean hasRoom() {
         return buffer.hasRoom();
     }
@@ -134,6 +138,8 @@ final class ServedStream implements Served, BackgroundWork.Unsaved {
             signal.accept(buffer);
             if (saving == Saving.NEVER) {
                 buffer.release(buffer.position());
+            } else {
+                Objects.requireNonNull(source).work().emitted();
             }
             if (saving != Saving.NOT_ASKED) {
                 return;

@@ -45,6 +45,11 @@ public final class CurrentChild {
         return CURRENT.get().outgoing;
     }
 
+    /** Empty when the thread runs no child. */
+    public static String name() {
+        return CURRENT.get().name;
+    }
+
     public static InTransaction transaction() {
         return CURRENT.get().transaction;
     }

@@ -47,14 +47,14 @@ public final class SteppedInstance implements ChildThread.Steps {
         wake = onTurn;
         Throwable[] failure = new Throwable[1];
         step(() -> failure[0] = instance.start(state));
-        if (failure[0] != null && ending.kind() != Crash.SETBACK) {
+        if (failure[0] != null && !ending.kind().isRollback()) {
             throw new IllegalStateException("the instance did not start", failure[0]);
         }
         return failure[0];
     }
 
     public boolean hasMessage() {
-        return !instance.turns.waitForTransaction() && (timers.anyDue() || mailbox.hasNext() || hasDurableMessages());
+        return !instance.turns.transactions().waits() && (timers.anyDue() || mailbox.hasNext() || hasDurableMessages());
     }
 
     public boolean hasDurableMessages() {
@@ -118,7 +118,7 @@ public final class SteppedInstance implements ChildThread.Steps {
         return instance.turns.areTransactional();
     }
 
-    public Crash crash() {
+    public InstanceEnd instanceEnd() {
         return ending.kind();
     }
 

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.calls.CallRules;
-import io.github.distributedsupervisor.internal.child.Crash;
+import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
@@ -192,8 +192,8 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     }
 
     @Override
-    public Crash crash() {
-        return instance.isTransactional() ? instance.crash() : super.crash();
+    public InstanceEnd instanceEnd() {
+        return instance.isTransactional() ? instance.instanceEnd() : super.instanceEnd();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
@@ -39,6 +40,8 @@ final class ChildRuntimeHints implements BeanFactoryInitializationAotProcessor {
                 ? null
                 : (context, code) -> {
                     RuntimeHints hints = context.getRuntimeHints();
+                    hints.proxies().registerJdkProxy(DistributedSupervisor.class);
+                    hints.reflection().registerType(DistributedSupervisor.class, MemberCategory.INVOKE_PUBLIC_METHODS);
                     children.forEach(child -> keep(child, hints));
                     makers.forEach(maker -> hints.reflection().registerMethod(maker, ExecutableMode.INVOKE));
                 };

@@ -3,11 +3,13 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -23,6 +25,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.scheduling.support.SimpleTriggerContext;
@@ -42,6 +45,7 @@ final class ChildScheduleRuns {
     private final ChildSchedule schedule;
     private final Child child;
     private final ChildMailbox mailbox;
+    private final Rhythm rhythm;
     private volatile @Nullable Future<?> planned;
     private volatile boolean stopped;
 
@@ -57,6 +61,25 @@ final class ChildScheduleRuns {
         }
     }
 
+    /** The times of the runs. An instance that replaces another one after a rollback continues with them. */
+    private static final class Rhythm {
+        private @Nullable SimpleTriggerContext past;
+
+        /** The run that is planned, and has not begun. */
+        private @Nullable Instant next;
+
+        synchronized @Nullable Instant next(Trigger trigger, Clock clock) {
+            past = past == null ? new SimpleTriggerContext(clock) : past;
+            next = next == null ? trigger.nextExecution(past) : next;
+            return next;
+        }
+
+        synchronized void ran(Instant due, Instant began) {
+            Objects.requireNonNull(past).update(due, began, past.getClock().instant());
+            next = null;
+        }
+    }
+
     private record Qualified(String getQualifier, Runnable action) implements SchedulingAwareRunnable {
 
         @Override
@@ -69,13 +92,14 @@ final class ChildScheduleRuns {
         this.schedule = schedule;
         this.child = child;
         this.mailbox = mailbox;
+        this.rhythm = mailbox.keptAcrossRollbacks(schedule, new Rhythm());
     }
 
     void start(Scheduling scheduling) {
-        plan(scheduling, new SimpleTriggerContext(scheduling.scheduler().getClock()));
+        plan(scheduling);
     }
 
-    void stop() {
+    synchronized void stop() {
         stopped = true;
         Future<?> next = planned;
         if (next != null) {
@@ -84,15 +108,16 @@ final class ChildScheduleRuns {
     }
 
     /** Synchronized, so that a run that ends at once cannot have its successor overwritten. */
-    private synchronized void plan(Scheduling scheduling, SimpleTriggerContext past) {
-        Instant due = stopped ? null : schedule.trigger().nextExecution(past);
-        if (due == null || due.isAfter(past.getClock().instant().plus(NEVER))) {
+    private synchronized void plan(Scheduling scheduling) {
+        Clock clock = scheduling.scheduler().getClock();
+        Instant due = stopped ? null : rhythm.next(schedule.trigger(), clock);
+        if (due == null || due.isAfter(clock.instant().plus(NEVER))) {
             return;
         }
         try {
             planned = scheduling
                     .scheduler()
-                    .schedule(new Qualified(schedule.scheduler(), () -> submit(scheduling, past, due)), due);
+                    .schedule(new Qualified(schedule.scheduler(), () -> submit(scheduling, due)), due);
         } catch (RejectedExecutionException e) {
             LOGGER.debug("The scheduler has shut down before the child '{}'", mailbox.name(), e);
         }
@@ -101,8 +126,8 @@ final class ChildScheduleRuns {
         }
     }
 
-    private void submit(Scheduling scheduling, SimpleTriggerContext past, Instant due) {
-        Instant began = past.getClock().instant();
+    private void submit(Scheduling scheduling, Instant due) {
+        Instant began = scheduling.scheduler().getClock().instant();
         AtomicReference<@Nullable CompletionStage<?>> later = new AtomicReference<>();
         Runnable run = scheduling.decorators().decorate(() -> later.set(invoke(scheduling)));
         ChildMailbox.Task task = current -> {
@@ -113,12 +138,9 @@ final class ChildScheduleRuns {
                 run.run();
             } catch (RuntimeException e) {
                 report(scheduling, e);
-                if (DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
-                    // an answer, which rolls the turn back and is no crash
-                    ChildReplyException answer = new ChildReplyException("the run of " + describe() + " has failed");
-                    answer.initCause(e);
-                    throw answer;
-                }
+                tellTurn(e);
+            } finally {
+                rhythm.ran(due, began); // before the next instance can ask
             }
             CompletionStage<?> work = later.get();
             return work == null
@@ -132,10 +154,28 @@ final class ChildScheduleRuns {
                             if (failure != null && !(failure instanceof ChildUnavailableException)) {
                                 LOGGER.warn("A run of {} is skipped: {}", describe(), failure.getMessage());
                             }
-                            past.update(due, began, past.getClock().instant());
-                            plan(scheduling, past);
+                            planAfter(scheduling, due, began);
                         },
                         Runnable::run);
+    }
+
+    private synchronized void planAfter(Scheduling scheduling, Instant due, Instant began) {
+        if (!stopped) {
+            rhythm.ran(due, began);
+            plan(scheduling);
+        }
+    }
+
+    /** The exception of a scheduled method is no crash, but a rollback of its turn must still take place. */
+    private void tellTurn(RuntimeException failure) {
+        if (failure instanceof RetryLaterException) {
+            throw failure;
+        }
+        if (DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
+            ChildReplyException answer = new ChildReplyException("the run of " + describe() + " has failed");
+            answer.initCause(failure);
+            throw answer;
+        }
     }
 
     private @Nullable CompletionStage<?> invoke(Scheduling scheduling) {

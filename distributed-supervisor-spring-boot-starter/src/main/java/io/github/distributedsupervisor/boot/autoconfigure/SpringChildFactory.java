@@ -1,8 +1,11 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.github.distributedsupervisor.spi.ChildTransaction;
@@ -119,6 +122,11 @@ final class SpringChildFactory implements ChildFactory {
     private Child createBean(List<@Nullable Object> arguments) {
         ChildCreators.Choice choice = creators.choose(arguments);
         @Nullable Object[] all = parameters.fill(choice, arguments);
+        for (int i = 0; i < all.length; i++) {
+            if (all[i] instanceof DistributedSupervisor supervisor && DurableClasses.isDurable(childClass)) {
+                all[i] = SupervisorOfChild.ofCurrent(supervisor);
+            }
+        }
         Object bean;
         if (choice.creator() instanceof Method method) {
             if (injection == null) {

@@ -16,15 +16,16 @@ record Rules(Kind kind, Step step, Ending ending) {
         return switch (ending) {
             case CRASH -> true;
             case CONFLICT -> !kind.isTransactional();
-            case LISTED_EXCEPTION -> step.work().isLambda();
-            case RESULT, CHECKED_EXCEPTION, RETRY_LATER, FAILED_COMMIT -> false;
+            case LISTED_EXCEPTION, RETRY_LATER -> step.work().isLambda();
+            case RESULT, CHECKED_EXCEPTION, FAILED_COMMIT -> false;
         };
     }
 
     boolean countsTowardsQuarantine() {
         return switch (step.work()) {
             case MESSAGE, KEYED_MESSAGE, JOB -> false;
-            case REMINDER, EVENT, PERIODIC -> crashes() || ending == Ending.FAILED_COMMIT;
+            case REMINDER, EVENT -> crashes() || ending == Ending.FAILED_COMMIT;
+            case PERIODIC -> ending == Ending.FAILED_COMMIT && !kind.isTransactional();
             default -> crashes();
         };
     }
@@ -49,8 +50,8 @@ record Rules(Kind kind, Step step, Ending ending) {
     boolean keeps(Effect effect) {
         return reaches(effect)
                 && switch (effect) {
-                    case STATE, TERMINATION, SEND, ELEMENT -> keepsTurn();
-                    case REMINDER -> keepsTurn() || kind.isPlain();
+                    case STATE, TERMINATION, ELEMENT -> keepsTurn();
+                    case REMINDER, SEND -> keepsTurn() || kind.isPlain();
                     case SQL -> commits() || !step.hasTransactionIn(kind);
                 };
     }
@@ -62,7 +63,7 @@ record Rules(Kind kind, Step step, Ending ending) {
         return switch (ending) {
             case RESULT, CHECKED_EXCEPTION, LISTED_EXCEPTION, CRASH -> !crashes();
             case CONFLICT -> !crashes() && !kind.isTransactional();
-            case RETRY_LATER -> kind.isPlain();
+            case RETRY_LATER -> kind.isPlain() && !crashes();
             case FAILED_COMMIT -> false;
         };
     }
@@ -75,7 +76,8 @@ record Rules(Kind kind, Step step, Ending ending) {
         return switch (step.work()) {
             case MESSAGE, KEYED_MESSAGE -> !isAnswer();
             case REMINDER -> !isAnswer() && !keeps(Effect.TERMINATION);
-            case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL, JOB -> ending == Ending.CONFLICT && kind.isTransactional();
+            case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> ending == Ending.CONFLICT && kind.isTransactional();
+            case JOB -> ending == Ending.RETRY_LATER || (ending == Ending.CONFLICT && kind.isTransactional());
             case PERIODIC -> countsTowardsQuarantine(); // its schedule begins anew after a crash
             case CALL, CAST, EVENT, TIMER, CONSUME, CANCELLATION -> false;
         };

@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.Outcome;
+import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one turn has ended, and what follows from that.
+ *
+ * @param failure null when its code has returned, and nothing has failed afterwards
+ * @param refused whether an interceptor has thrown the failure instead of the child's own code
+ * @param why continues a sentence that begins with the child; empty unless the failure is no fault of the child
+ */
+record EndOfTurn(
+        End end,
+        Outcome outcome,
+        @Nullable Object result,
+        @Nullable Throwable failure,
+        boolean refused,
+        String why) {
+
+    boolean savesAll() {
+        return outcome.saved() == Saved.ALL;
+    }
+}

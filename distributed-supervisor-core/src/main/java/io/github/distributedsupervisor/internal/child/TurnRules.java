@@ -1,0 +1,163 @@
+package io.github.distributedsupervisor.internal.child;
+
+/** Decides what follows from the end of a turn. A pure function, which a test holds against the table in {@code docs/exceptions.md}. */
+final class TurnRules {
+
+    enum ChildKind {
+        PLAIN,
+        DURABLE,
+        TRANSACTIONAL
+    }
+
+    enum WorkKind {
+        CALL,
+        /** A call with a receipt, which its sender retries. */
+        ONCE_CALL,
+        CAST,
+        /** A listener or a {@code @Scheduled} method of the child. */
+        EVENT,
+        /** A durable message. */
+        MESSAGE,
+        /** A reminder, a schedule or a job. */
+        RUN,
+        /** A timer, a merge or a step of a stream. */
+        TIMER;
+
+        boolean hasCaller() {
+            return this == CALL || this == ONCE_CALL;
+        }
+
+        /** Whether somebody else can cause it at will, so that its bad input must not quarantine the child. */
+        boolean isSent() {
+            return hasCaller() || this == CAST || this == MESSAGE;
+        }
+    }
+
+    /** How a turn has ended. {@link TurnEnds} finds that out. */
+    enum End {
+        RESULT,
+        /** Without a transaction of the turn, or with one that may commit. */
+        BUSINESS_EXCEPTION,
+        /** Spring's rules or the method have rolled the transaction of the turn back. */
+        ROLLBACK,
+        RETRY_LATER,
+        CRASH,
+        FATAL_ERROR,
+        /** The instance had crashed already, such as by {@code stopAbnormally}. */
+        ABNORMAL_STOP,
+        /** The same, and the method has then thrown a business exception. */
+        ABNORMAL_STOP_WITH_ANSWER,
+        /** A stop or a lost save has cut work short that is retried. */
+        INTERRUPTION,
+        /** A conflict, a time limit or an outage. */
+        TRANSIENT_FAILURE,
+        NO_TRANSACTION,
+        FAILED_COMMIT,
+        /** The commit has failed with a business exception. */
+        REFUSED_COMMIT,
+        UNKNOWN_COMMIT,
+        BROKEN_TRANSACTION
+    }
+
+    enum Saved {
+        /** All changes stay. A plain child keeps its state only in memory. */
+        ALL,
+        /** Only the receipt or the end of the run, so that a retry cannot get another result. */
+        ANSWER,
+        NOTHING
+    }
+
+    /** What a caller gets whose call is not retried. */
+    enum Caller {
+        /** The result or the exception of the method. */
+        OUTCOME,
+        CRASH,
+        RETRY_LATER,
+        UNKNOWN
+    }
+
+    enum Retry {
+        NO,
+        /** As soon as an instance can take it. */
+        SOON,
+        /** With growing delays, and without a limit. */
+        BACK_OFF,
+        /** With growing delays, until the attempts of the message are used up. */
+        ATTEMPT,
+        SET_ASIDE,
+        DEAD_LETTER
+    }
+
+    enum Instance {
+        CONTINUES,
+        NEW_IF_CHANGED,
+        NEW,
+        NEW_AFTER_PAUSE,
+        UNCOUNTED_CRASH,
+        CRASH
+    }
+
+    record Outcome(Saved saved, Caller caller, Retry retry, Instance instance) {}
+
+    private static final Outcome DONE = new Outcome(Saved.ALL, Caller.OUTCOME, Retry.NO, Instance.CONTINUES);
+
+    private TurnRules() {}
+
+    static Outcome decide(ChildKind child, WorkKind work, End end) {
+        boolean message = work == WorkKind.MESSAGE;
+        Retry afterRefusal = retry(work, Retry.NO, Retry.NO, Retry.SET_ASIDE);
+        Retry afterFault = retry(work, Retry.NO, Retry.SOON, Retry.ATTEMPT);
+        Retry afterNoFault = retry(work, Retry.SOON, Retry.SOON, Retry.BACK_OFF);
+        Instance afterCrash = message ? Instance.UNCOUNTED_CRASH : Instance.CRASH; // its attempts limit a message
+        Instance afterCommit = work.isSent() ? Instance.NEW : Instance.CRASH;
+        return switch (end) {
+            case RESULT -> DONE;
+            case BUSINESS_EXCEPTION -> message ? decide(child, work, End.ROLLBACK) : DONE;
+            case ROLLBACK -> new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW_IF_CHANGED);
+            case RETRY_LATER -> {
+                Retry later = retry(work, Retry.NO, Retry.BACK_OFF, Retry.ATTEMPT);
+                yield child == ChildKind.PLAIN
+                        ? new Outcome(Saved.ALL, Caller.OUTCOME, later, Instance.CONTINUES)
+                        : unsaved(Caller.OUTCOME, later, Instance.NEW_IF_CHANGED);
+            }
+            case CRASH -> unsaved(Caller.CRASH, afterFault, afterCrash);
+            case FATAL_ERROR -> unsaved(Caller.CRASH, afterFault, Instance.CRASH);
+            case ABNORMAL_STOP ->
+                unsaved(Caller.UNKNOWN, retry(work, Retry.SOON, Retry.SOON, Retry.ATTEMPT), afterCrash);
+            case ABNORMAL_STOP_WITH_ANSWER -> unsaved(Caller.OUTCOME, afterFault, afterCrash);
+            case INTERRUPTION ->
+                child == ChildKind.PLAIN
+                        ? new Outcome(Saved.ALL, Caller.UNKNOWN, afterNoFault, Instance.CONTINUES)
+                        : unsaved(Caller.UNKNOWN, afterNoFault, Instance.CRASH);
+            case TRANSIENT_FAILURE -> unsaved(Caller.RETRY_LATER, afterNoFault, Instance.NEW_AFTER_PAUSE);
+            case NO_TRANSACTION ->
+                unsaved(
+                        Caller.RETRY_LATER,
+                        work == WorkKind.CAST || work == WorkKind.EVENT ? Retry.SOON : afterNoFault,
+                        Instance.CONTINUES);
+            case FAILED_COMMIT -> unsaved(Caller.CRASH, afterFault, afterCommit);
+            case REFUSED_COMMIT ->
+                child == ChildKind.TRANSACTIONAL
+                        ? new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW)
+                        : unsaved(Caller.OUTCOME, afterFault, afterCommit);
+            case UNKNOWN_COMMIT -> unsaved(Caller.UNKNOWN, afterNoFault, Instance.NEW_AFTER_PAUSE);
+            case BROKEN_TRANSACTION ->
+                new Outcome(
+                        Saved.ANSWER, Caller.OUTCOME, retry(work, Retry.NO, Retry.NO, Retry.DEAD_LETTER), Instance.NEW);
+        };
+    }
+
+    private static Outcome unsaved(Caller caller, Retry retry, Instance instance) {
+        return new Outcome(Saved.NOTHING, caller, retry, instance);
+    }
+
+    /** Other work runs at most once. */
+    private static Retry retry(WorkKind work, Retry ofOnceCall, Retry ofRun, Retry ofMessage) {
+        return switch (work) {
+            case ONCE_CALL -> ofOnceCall;
+            case RUN -> ofRun;
+            case MESSAGE -> ofMessage;
+            case CALL, CAST, EVENT, TIMER -> Retry.NO;
+        };
+    }
+}

@@ -1,0 +1,72 @@
+package io.github.distributedsupervisor.internal.child;
+
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.support.LogText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transactions of the turns of one instance. The defaults are those of a child that is not transactional. Used on the child's
+ * thread only, except where noted.
+ */
+interface TurnTransactions {
+
+    TurnTransactions NONE = new TurnTransactions() {};
+
+    /** Whether a turn may begin now. Otherwise the child is woken when it may. */
+    default boolean mayBegin(Work work) {
+        return true;
+    }
+
+    /** Whether the next turn waits for a save or for a connection. Can be called on any thread. */
+    default boolean waits() {
+        return false;
+    }
+
+    /** Keeps work that was put back from being tried again at once. */
+    default void pause() {}
+
+    /** The transaction around the method of the turn; null when it has none. */
+    default @Nullable TransactionOfTurn ofMethod(Work work) {
+        return null;
+    }
+
+    /** The short transaction that must follow a method without one; null when the turn has no durable messages. */
+    default @Nullable TransactionOfTurn afterMethod() {
+        return null;
+    }
+
+    /** Inserts the durable messages that were sent without a transaction. */
+    default void insertSent() {}
+
+    default void dropSent() {}
+
+    /** Whether the current turn can only commit as a whole. */
+    default boolean endsInTransaction() {
+        return false;
+    }
+
+    /**
+     * Whether an exception is no fault of the child.
+     *
+     * @param chosen whether the application has chosen it as the result, so that its cause does not matter
+     */
+    default boolean isTransient(Throwable failure, boolean expected, boolean chosen) {
+        return false;
+    }
+
+    /** Describes such an exception, in a sentence that begins with the child. */
+    default String explain(End end, Throwable failure) {
+        return LogText.explain(failure);
+    }
+
+    /** Leaves a turn, or {@code onStart}. */
+    default void end() {}
+
+    /** Called when the child gives its thread back, or begins to stop. */
+    default void rest() {}
+
+    /** Null unless the child can receive durable messages. Can be called on any thread. */
+    default @Nullable MessageInbox inbox() {
+        return null;
+    }
+}
