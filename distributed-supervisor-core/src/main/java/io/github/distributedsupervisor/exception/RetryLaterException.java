@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.exception;
 
-import io.github.distributedsupervisor.Once;
+import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.RequestKey;
 import java.io.Serial;
 
@@ -9,9 +9,11 @@ import java.io.Serial;
  * running, and the caller gets this exception with the same text. Unlike another answer, it does not use up the call's
  * {@link RequestKey}, so a repetition runs the method again.
  *
- * <p>Throw it before the method changes anything. If a method with {@link Once} or a key has changed the state, a new
+ * <p>Throw it before the method changes anything. If a method of a {@link Durable} child has changed the state, a new
  * instance continues without that change. Only a reentrant child whose future fails later keeps it, because it may belong
- * to another call. Any other call keeps its changes, unless the transaction of a transactional child rolls them back.
+ * to another call.
+ *
+ * <p>A reminder, a schedule or a durable message that throws it runs again, with growing delays.
  */
 public final class RetryLaterException extends SupervisorException {
 

@@ -194,7 +194,7 @@ final class ChildInstance {
         turns.take(delivery);
         context.receives(null);
         used |= delivery.hasRun();
-        if (delivery.wasDuplicate() && !inbox.isActive()) {
+        if (delivery.wasDuplicate() && inbox.hasServedItsCreator()) {
             endIfUnused();
         }
         return true;

@@ -153,8 +153,10 @@ final class MessageDelivery implements Work {
             note(MessageFailure.untried(message, "its receiver " + failed.message(), now()));
             return Admission.SKIPPED;
         }
-        if (reply instanceof Reply.Failed failed && failed.type().equals(Rejection.KEY_REUSED.type())) {
-            note(MessageFailure.refusal(message, "its receiver " + failed.message()));
+        if (reply instanceof Reply.Failed failed && !failed.type().equals(Rejection.NOT_KEPT.type())) {
+            String why =
+                    failed.thrown() == null ? "" : "has answered its request key before with " + failed.type() + ": ";
+            note(MessageFailure.refusal(message, "its receiver " + why + failed.message()));
             return Admission.SKIPPED;
         }
         stage = Stage.DUPLICATE;

@@ -213,14 +213,17 @@ final class MessageHandling {
             if (thrown == null) {
                 return answerOf(task != null ? null : turn.result());
             }
-            String why = "child '" + child.name + "' on node '"
-                    + services.node().get().name() + "' " + turn.why();
             return switch (turn.outcome().retry() == Retry.NO ? turn.outcome().caller() : Caller.UNKNOWN) {
                 case OUTCOME -> failureOf(thrown, false, turn.refused());
                 case CRASH -> failureOf(thrown, true, false);
-                case RETRY_LATER -> Reply.Failed.of(new RetryLaterException(why), false);
-                case UNKNOWN -> new Reply.Lost(why);
+                case RETRY_LATER -> Reply.Failed.of(new RetryLaterException(explain(turn)), false);
+                case UNKNOWN -> new Reply.Lost(explain(turn));
             };
+        }
+
+        private String explain(EndOfTurn turn) {
+            return "child '" + child.name + "' on node '"
+                    + services.node().get().name() + "' " + turn.why();
         }
 
         private Reply answerOf(@Nullable Object result) {

@@ -36,6 +36,7 @@ final class MessageInbox {
     private boolean more;
     private boolean mailboxIsNext;
     private boolean createdForNothing;
+    private boolean mayBeCreated;
     private volatile boolean active;
 
     MessageInbox(InstanceParts parts, MessageTable table) {
@@ -78,6 +79,11 @@ final class MessageInbox {
         return createdForNothing;
     }
 
+    /** Whether the messages are handled for which a hint may have created this child. */
+    boolean hasServedItsCreator() {
+        return mayBeCreated && !active;
+    }
+
     private void read() {
         served.addAll(unread);
         unread.clear();
@@ -85,10 +91,10 @@ final class MessageInbox {
             MessageTable.Batch read = table.next(parts.name());
             batch.addAll(read.messages());
             more = read.more();
-            createdForNothing = batch.isEmpty()
-                    && served.stream()
-                            .anyMatch(hint -> MessageContent.CREATES.equals(
-                                    hint.envelope().headers().get(MessageContent.HINT)));
+            mayBeCreated = served.stream()
+                    .anyMatch(hint -> MessageContent.CREATES.equals(
+                            hint.envelope().headers().get(MessageContent.HINT)));
+            createdForNothing = mayBeCreated && batch.isEmpty();
         } catch (RuntimeException e) {
             parts.owner().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
         }

@@ -227,7 +227,6 @@ final class OnceCalls {
     /** Completes the receipt of a call, or forgets it. */
     void end(Begun call, Reply reply, EndOfTurn turn) {
         close(call);
-        // the caller's own retry of a call without a key has a new number, so that receipt can stay
         boolean freesKey =
                 call.id.isKey() && (turn.end() == End.RETRY_LATER || (isRefusal(reply) && hasChangedNothing(call)));
         if (freesKey || turn.outcome().saved() == Saved.NOTHING) {

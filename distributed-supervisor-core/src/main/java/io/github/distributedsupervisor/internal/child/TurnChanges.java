@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ final class TurnChanges {
         if (parts.child().isDurable() && work.kind() != TurnRules.WorkKind.TIMER) {
             before = uncollected ? state.current() : state.lastOrCurrent();
             step = parts.thread().step();
-            emitted = false;
+            emitted = emitsUnseen(); // such a stream may end during the turn
         }
         uncollected = true;
     }
@@ -69,15 +70,18 @@ final class TurnChanges {
         indirectStreams = any;
     }
 
-    private boolean mayHaveEmitted() {
-        return emitted || (indirectStreams && parts.child().isTransactional());
+    private boolean emitsUnseen() {
+        return indirectStreams
+                && parts.child().isTransactional()
+                && parts.services().calls().defaults().includes(Defaults.V0_5);
     }
 
     /** The fields of a child that is not stateful cannot be compared. */
     boolean any() {
         return parts.ending().isRequested()
                 || reminders.anyPlanned()
-                || mayHaveEmitted()
+                || emitted
+                || emitsUnseen()
                 || !(parts.child().get() instanceof Stateful)
                 || before == null
                 || !Arrays.equals(before, state.current());

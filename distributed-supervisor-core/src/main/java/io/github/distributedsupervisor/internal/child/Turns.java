@@ -173,6 +173,9 @@ final class Turns {
         Instance instance = turn.outcome().instance();
         if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
             ends.endInstance(turn);
+        } else if (turn.end() == End.RETRY_LATER) {
+            commitAndRelease(work); // the state is as before, but a checkpoint may have saved another one
+            return;
         }
         if (turn.outcome().saved() == Saved.ANSWER) {
             release(work, commit(changes.answerAlone(), work.showsState()));

@@ -280,6 +280,7 @@ final class Channel {
                 pauseLonger();
                 if (pending.repeatable != null) {
                     pending.repeatable.loss = lost.cause();
+                    reached = true; // the casts behind it must not expire while it is retried
                     pending.looksForReceiptFirst();
                     toBeRepeated = known;
                 }

@@ -217,9 +217,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
 
     @Override
     public void onSubscribe(Flow.Subscription given) {
-        if (!work().isOwnThread()) {
-            worksOnOtherThread();
-        }
+        noteThread();
         if (!subscription.compareAndSet(null, given)) {
             given.cancel();
         } else if (demand.get() == Demand.ENDED) {
@@ -231,6 +229,7 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
 
     @Override
     public void onNext(Object element) {
+        noteThread();
         if (demand.get() != Demand.ENDED) {
             encode(element);
         }
@@ -273,17 +272,14 @@ final class Source implements Flow.Subscriber<Object>, BackgroundWork.Activity {
     /** The backlog that a slow subscriber leaves behind is not pushed. All at once, it would make the others fail. */
     private Arrival arrivalUnasked(boolean releasedByAnother) {
         if (!work().isOwnThread()) {
-            if (arrival != Arrival.FROM_OTHER_THREAD) {
-                worksOnOtherThread();
-            }
             canWait = true;
             return Arrival.FROM_OTHER_THREAD;
         }
         return releasedByAnother && canWait ? Arrival.ON_REQUEST : Arrival.PUSHED_BY_CHILD;
     }
 
-    private void worksOnOtherThread() {
-        if (stream.waitsForSaves()) {
+    private void noteThread() {
+        if (arrival != Arrival.FROM_OTHER_THREAD && !work().isOwnThread() && stream.waitsForSaves()) {
             work().emitsIndirectly(this);
         }
     }

@@ -49,7 +49,7 @@ public final class SupervisorOfChild {
                             "child '" + child + "' cannot send a durable message to child '"
                                     + EntityName.of(type, id) + "' from outside its turn, on the thread "
                                     + Thread.currentThread().getName()
-                                    + ", because the message would not commit with its state. Pass the future to context.consume, and send from its handler");
+                                    + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
                 }
                 return forward(proxy, receiver, method, arguments);
             });

@@ -68,6 +68,15 @@ final class ChildScheduleRuns {
         /** The run that is planned, and has not begun. */
         private @Nullable Instant next;
 
+        private volatile boolean failed;
+
+        /** A method that runs only once sets an instance up, so a new one needs it too, unless that method is the cause. */
+        synchronized void beginAgainIfOver(Trigger trigger) {
+            if (past != null && !failed && trigger.nextExecution(past) == null) {
+                past = null;
+            }
+        }
+
         synchronized @Nullable Instant next(Trigger trigger, Clock clock) {
             past = past == null ? new SimpleTriggerContext(clock) : past;
             next = next == null ? trigger.nextExecution(past) : next;
@@ -96,6 +105,7 @@ final class ChildScheduleRuns {
     }
 
     void start(Scheduling scheduling) {
+        rhythm.beginAgainIfOver(schedule.trigger());
         plan(scheduling);
     }
 
@@ -138,6 +148,7 @@ final class ChildScheduleRuns {
                 run.run();
             } catch (RuntimeException e) {
                 report(scheduling, e);
+                rhythm.failed = true;
                 tellTurn(e);
             } finally {
                 rhythm.ran(due, began); // before the next instance can ask

@@ -2,9 +2,11 @@ package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Once;
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
@@ -17,10 +19,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /** Children for the scripted cases that are no {@link Program}. */
 final class Accounts {
@@ -36,6 +41,12 @@ final class Accounts {
 
     /** The {@code nanoTime} of each attempt of an account's reminder. */
     static final Map<String, List<Long>> REMINDED_AT = new ConcurrentHashMap<>();
+
+    /** What the next {@code play} of each account does. */
+    static final Map<String, Consumer<Base>> PLAYS = new ConcurrentHashMap<>();
+
+    /** How often the one-time method of each account has run. */
+    static final Map<String, Integer> SET_UPS = new ConcurrentHashMap<>();
 
     private Accounts() {}
 
@@ -58,6 +69,10 @@ final class Accounts {
         /** Sets a reminder that books 1, and asks three times for a retry. */
         void remind();
 
+        void play(@RequestKey String key) throws ListedException;
+
+        Flux<String> news();
+
         boolean hasReminder();
 
         int balance();
@@ -66,7 +81,8 @@ final class Accounts {
     abstract static class Base implements Account, Child, Stateful<Integer> {
 
         ChildContext context;
-        private int balance;
+        final Sinks.Many<String> news = Sinks.many().replay().all();
+        int balance;
         private int steps;
 
         @Override
@@ -131,6 +147,17 @@ final class Accounts {
         }
 
         @Override
+        @Transactional
+        public void play(String key) {
+            PLAYS.remove(context.id()).accept(this);
+        }
+
+        @Override
+        public Flux<String> news() {
+            return news.asFlux().startWith(Actor.OPEN).publishOn(Schedulers.single());
+        }
+
+        @Override
         public boolean hasReminder() {
             return !context.reminders().isEmpty();
         }
@@ -168,11 +195,22 @@ final class Accounts {
 
     @Durable(transactional = true)
     @SupervisedChild(value = "account", onDemand = true)
-    static class TransactionalAccount extends Base {}
+    static class TransactionalAccount extends Base {
+        final DistributedSupervisor injected;
+
+        TransactionalAccount(DistributedSupervisor injected) {
+            this.injected = injected;
+        }
+    }
 
     @Durable(transactional = true)
     @SupervisedChild(value = "savings", onDemand = true)
     static class SavingsAccount extends Base {
+
+        @Scheduled(initialDelay = 0)
+        public void setUp() {
+            SET_UPS.merge(context.id(), 1, Integer::sum);
+        }
 
         @Scheduled(fixedRate = 1, timeUnit = TimeUnit.HOURS)
         public void hourly() {

@@ -40,6 +40,7 @@ final class Model {
         expected.putAll(Map.of(Aspect.TROUBLE, "none", Aspect.SET_ASIDE, false, Aspect.SEND_REFUSED, false));
         if (receipt != null) {
             expected.putAll(Map.of(Aspect.ATTEMPTS, 0, Aspect.ANSWER, receipt, Aspect.ELEMENT_SEEN, false));
+            expected.put(Aspect.SET_ASIDE, receipt != Ending.RESULT);
         } else {
             boolean maySend =
                     step.callback() == Callback.THEN_RUN ? !sendWasRefused : kind.isTransactional() || kind.isJob();

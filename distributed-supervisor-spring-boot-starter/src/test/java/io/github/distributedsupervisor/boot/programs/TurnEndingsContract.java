@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.programs.Accounts.Account;
@@ -203,6 +204,80 @@ abstract class TurnEndingsContract {
                 .containsEntry(Aspect.ROWS, List.of("1.1"))
                 .containsEntry(Aspect.ATTEMPTS, 0)
                 .containsEntry(Aspect.SET_ASIDE, false);
+    }
+
+    @Test
+    void aDuplicateMessageLeavesNoChildThatItHasCreatedAndEndsNoOther() {
+        String name = EntityName.of("account", id);
+        Accounts.PLAYS.put(id, child -> child.context.terminate());
+        account("account").play("close");
+        await().until(() -> supervisor.whereis(name).isEmpty());
+        Account messages = supervisor.messages().to("account", id, Account.class);
+
+        messages.play("close");
+        runner.awaitMessages(name);
+        await().until(() -> supervisor.whereis(name).isEmpty());
+
+        supervisor.startChild(ChildSpec.of("account").name(name));
+        messages.play("close");
+        runner.awaitMessages(name);
+        assertThat(supervisor.existingEntity("account", id, Account.class).balance())
+                .isZero();
+    }
+
+    @Test
+    void aRetryAfterACheckpointSavesWhatTheMethodHasUndone() {
+        Account wallet = account("wallet");
+        Accounts.PLAYS.put(id, child -> {
+            child.balance = -10;
+            child.context.checkpoint();
+            child.balance = 0;
+            throw new RetryLaterException("the provider is down");
+        });
+        assertThatThrownBy(() -> wallet.play("pay")).isInstanceOf(RetryLaterException.class);
+        assertThatThrownBy(() -> wallet.bookAndThrow(Ending.CRASH)).isInstanceOf(ChildInvocationException.class);
+
+        Accounts.PLAYS.put(id, child -> child.balance -= 10);
+        wallet.play("pay");
+
+        assertThat(wallet.balance()).isEqualTo(-10);
+    }
+
+    @Test
+    void aOneTimeMethodSetsUpTheInstanceAfterARollback() {
+        assertThat(account("savings").balance()).isZero();
+        await().until(() -> Accounts.SET_UPS.containsKey(id));
+
+        assertThatThrownBy(() -> account("savings").bookAndThrow(Ending.CONFLICT))
+                .isInstanceOf(RetryLaterException.class);
+
+        await().until(() -> Accounts.SET_UPS.get(id) == 2);
+    }
+
+    @Test
+    void anElementThatPassesAnotherThreadRollsBackToo() {
+        Viewer viewer = new Viewer(account("account").news());
+        Accounts.PLAYS.put(id, child -> {
+            child.news.tryEmitNext("booked");
+            child.news.tryEmitComplete();
+            throw new ListedException();
+        });
+
+        assertThatThrownBy(() -> account("account").play("book")).isInstanceOf(ListedException.class);
+
+        assertThat(viewer.awaitEnd()).doesNotContain("booked");
+    }
+
+    @Test
+    void theSupervisorOfAConstructorRefusesASendFromAnotherThread() {
+        Accounts.PLAYS.put(id, child -> {
+            DistributedSupervisor injected = ((Accounts.TransactionalAccount) child).injected;
+            CompletableFuture.runAsync(() ->
+                            injected.messages().to("savings", id, Account.class).book(10))
+                    .join();
+        });
+
+        assertThatThrownBy(() -> account("account").play("pay")).hasMessageContaining("from outside its turn");
     }
 
     @Test
