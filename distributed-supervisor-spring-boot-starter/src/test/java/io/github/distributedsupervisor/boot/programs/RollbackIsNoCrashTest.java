@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.StopReason;
@@ -26,9 +22,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -36,16 +34,17 @@ import org.springframework.context.ConfigurableApplicationContext;
  * What operators see of three rollbacks and then one real crash. The reports of that crash and of the termination come last, so
  * nothing is still on its way when they have arrived.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class RollbackIsNoCrashTest {
 
     private static final String CHILD = "account:watched";
 
     private final List<Object> events = new CopyOnWriteArrayList<>();
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
     @CsvSource({"v0.5, 1, 0", "v0.4, 4, 1"})
-    void rollbacksCountOnlyWithTheOlderDefaults(String defaults, int crashes, int warningsOfRollbacks) {
+    void rollbacksCountOnlyWithTheOlderDefaults(
+            String defaults, int crashes, int warningsOfRollbacks, CapturedOutput log) {
         try (SupervisorCluster cluster = Stage.start(1, Stage.h2(), "defaults=" + defaults)) {
             DistributedSupervisor supervisor = cluster.supervisor();
             ConfigurableApplicationContext application =
@@ -54,8 +53,12 @@ class RollbackIsNoCrashTest {
             MeterRegistry meters = application.getBean(MeterRegistry.class);
             Account account = supervisor.child(CHILD, Account.class);
 
-            collectWarnings(() -> Stream.of(Ending.LISTED_EXCEPTION, Ending.RETRY_LATER, Ending.CONFLICT)
-                    .forEach(ending -> fail(account, ending)));
+            Stream.of(Ending.LISTED_EXCEPTION, Ending.RETRY_LATER, Ending.CONFLICT)
+                    .forEach(ending -> fail(account, ending));
+            List<String> warnings = log.getAll()
+                    .lines()
+                    .filter(line -> line.matches(".* (WARN|ERROR) .*") && line.contains(CHILD))
+                    .toList();
             fail(account, Ending.CRASH);
             ChildInfo info = supervisor.localChildren().get(CHILD);
             supervisor.terminateChild(CHILD);
@@ -97,26 +100,6 @@ class RollbackIsNoCrashTest {
         assertThatThrownBy(() -> account.bookAndThrow(ending))
                 .isInstanceOfAny(ListedException.class, RetryLaterException.class, ChildInvocationException.class);
         assertThat(account.balance()).isZero();
-    }
-
-    private void collectWarnings(Runnable action) {
-        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent line) {
-                if (line.getLevel().isGreaterOrEqual(Level.WARN)
-                        && line.getFormattedMessage().contains(CHILD)) {
-                    warnings.add(line.getFormattedMessage());
-                }
-            }
-        };
-        Logger log = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor");
-        appender.start();
-        log.addAppender(appender);
-        try {
-            action.run();
-        } finally {
-            log.detachAppender(appender);
-        }
     }
 
     private <T> Stream<T> eventsOf(Class<T> type) {

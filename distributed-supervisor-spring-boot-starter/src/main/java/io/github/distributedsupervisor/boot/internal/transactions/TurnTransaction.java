@@ -302,8 +302,7 @@ final class TurnTransaction implements Transaction {
         }
 
         private void tidy(Connection connection) throws SQLException {
-            // After some exceptions of callbacks, Spring does not roll back, and its return to auto-commit would
-            // commit.
+            // Spring does not roll back after each exception of a callback, and auto-commit would then commit.
             if (stage != Stage.COMMITTED && !connection.getAutoCommit()) {
                 connection.rollback();
             }
