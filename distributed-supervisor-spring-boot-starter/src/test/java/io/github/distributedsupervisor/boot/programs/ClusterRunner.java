@@ -2,8 +2,6 @@ package io.github.distributedsupervisor.boot.programs;
 
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
@@ -19,7 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs programs through the starter, on two nodes with a real database. */
@@ -54,13 +53,14 @@ final class ClusterRunner implements Runner, AutoCloseable {
     /** Runs random programs without the log, in which each of their crashes would have a stack trace. */
     static void assertProgramsHold(List<String> database, int usualCount) {
         try (ClusterRunner runner = new ClusterRunner(database, "history-size=0")) {
-            Logger log = (Logger) LoggerFactory.getLogger("io.github.distributedsupervisor");
-            Level before = log.getLevel();
-            log.setLevel(Long.getLong("programs.seed") == null ? Level.OFF : Level.INFO);
+            LoggingSystem logging = runner.cluster.node(0).applicationContext().getBean(LoggingSystem.class);
+            String library = "io.github.distributedsupervisor";
+            LogLevel before = logging.getLoggerConfiguration(library).getConfiguredLevel();
+            logging.setLogLevel(library, Long.getLong("programs.seed") == null ? LogLevel.OFF : LogLevel.INFO);
             try {
                 new Search(runner).assertProgramsHold(usualCount);
             } finally {
-                log.setLevel(before);
+                logging.setLogLevel(library, before);
             }
         }
     }

@@ -61,10 +61,6 @@ public record JdbcClusterDatabase(
         return reads.fencedFor(node);
     }
 
-    public RecordPlace records() {
-        return records;
-    }
-
     @Override
     public Optional<RowTable> rowsFor(String node) {
         if (records != RecordPlace.DATABASE) {
