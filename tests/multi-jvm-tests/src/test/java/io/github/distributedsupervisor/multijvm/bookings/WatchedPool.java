@@ -56,7 +56,7 @@ final class WatchedPool extends HikariDataSource {
             arguments[0] = ignoresOwnership ? sql.replace(OWNERSHIP, "(" + OWNERSHIP + " OR TRUE)") : sql;
         }
         if (ignoresDeletion && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
-            arguments[0] = sql.replace("DELETE FROM supervised_message", "UPDATE supervised_message SET attempts = 0");
+            arguments[0] = sql.replaceAll("DELETE FROM (\\S*supervised_message)", "UPDATE $1 SET attempts = 0");
         }
         try {
             return method.invoke(connection, arguments);
