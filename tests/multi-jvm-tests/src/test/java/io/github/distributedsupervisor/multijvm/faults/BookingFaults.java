@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.multijvm.faults.Bookings.Caught;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ConditionFactory;
 
 /** The faults of the replicas 0 and 1 of {@link Bookings}. Each has ended when its method returns. */
@@ -31,7 +32,24 @@ final class BookingFaults {
     }
 
     private Caught catchTurn(String kind, Point point) {
-        return bookings.catchTurn(kind.equals("job") ? bookings.hostOfJob() : random.nextInt(2), kind, point);
+        return kind.equals("job") ? catchJob(point) : bookings.catchTurn(random.nextInt(2), kind, point);
+    }
+
+    /** After a node has returned, the job can move to it before its next run. A job that stays and does not run fails the test. */
+    private Caught catchJob(Point point) {
+        int host = bookings.hostOfJob();
+        CompletableFuture<Caught> caught = CompletableFuture.supplyAsync(
+                () -> bookings.catchTurn(host, "job", point), task -> new Thread(task).start());
+        await("a run or a move of the job")
+                .atMost(BookingClients.PATIENCE)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> caught.isDone() || bookings.hostOfJob() != host);
+        if (caught.isDone()) {
+            return caught.join();
+        }
+        System.out.println("SEEN the job has left node " + host + " before its next run");
+        bookings.ask(host, "release");
+        return catchJob(point);
     }
 
     private static ConditionFactory patiently(String what) {
