@@ -39,6 +39,8 @@ final class JobSubject implements ClusterRunner.Subject {
         operations.runNow(name, before.name());
         until("the run begins", () -> script.cue.attempts.get() > 0);
         ChildReport after = awaitIdle(schedule -> !schedule.equals(before));
+        // the next run is planned in the commit, which comes before afterCommit
+        until("the callbacks have run", () -> script.cue.openTransactions.get() == 0);
         if (step.then() == Then.MOVE) {
             runner.moveAway(name, after.info().node().name());
         }

@@ -31,6 +31,7 @@ final class Script {
     /** A step, and what its code has done so far. */
     static final class Cue {
         final Step step;
+        final AtomicInteger openTransactions = new AtomicInteger();
         final AtomicInteger attempts = new AtomicInteger();
 
         /** Holds back the future of the child until the runner has made all calls of the step. */
