@@ -32,6 +32,20 @@ public interface DurableMessages {
     <T> T to(String type, String id, Class<T> api);
 
     /**
+     * Like {@link #to(String, String, Class)}, but the messages never create their receiver. One that finds no child when it is due
+     * is dropped, and counted in the meter {@code messages.dropped}. A sleeping child exists.
+     *
+     * @param type the type of the receiver
+     * @param id the id of the receiver
+     * @param api an interface of the receiver
+     * @param <T> the interface
+     * @return the proxy
+     */
+    default <T> T toExisting(String type, String id, Class<T> api) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement toExisting");
+    }
+
+    /**
      * Lets messages wait. They arrive up to a sweep late, and in no order with other messages.
      *
      * @param delay the time from the send on; not negative

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.operations;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Shows and repairs the durable messages of a supervisor. The methods ask the database, except where noted. */
 public interface MessageOperations {
@@ -34,6 +35,68 @@ public interface MessageOperations {
      */
     default List<FailedMessage> failed(int limit) {
         return List.of();
+    }
+
+    /**
+     * Lists the failed messages page by page.
+     *
+     * @param type the type of their receivers; null for all
+     * @param cursor {@link FailedPage#next} of the page before; null for the first page
+     * @param limit from 1 to 1,000
+     * @return the page
+     */
+    default FailedPage failed(@Nullable String type, @Nullable String cursor, int limit) {
+        return new FailedPage(List.of(), null);
+    }
+
+    /**
+     * Counts the messages of each type. This reads all of them.
+     *
+     * @return the types that have messages, are paused, or can receive on this node, by name
+     */
+    default List<TypeBacklog> backlogByType() {
+        return List.of();
+    }
+
+    /**
+     * Stops the delivery to a type on all nodes, also after restarts. Its messages can still be sent, and calls go on. A receiver
+     * that is working may begin messages for one more second.
+     *
+     * @param type the type of the receivers
+     * @throws IllegalArgumentException if no node and no message has this type
+     */
+    default void pause(String type) {
+        throw new IllegalArgumentException("this supervisor has no durable messages");
+    }
+
+    /**
+     * Ends a {@link #pause}. Does nothing for a type that is not paused.
+     *
+     * @param type the type of the receivers
+     * @throws IllegalArgumentException if no node and no message has this type
+     */
+    default void resume(String type) {
+        throw new IllegalArgumentException("this supervisor has no durable messages");
+    }
+
+    /**
+     * {@linkplain #repeat Retries} all failed messages of a type, in batches that commit one by one.
+     *
+     * @param type the type of the receivers
+     * @return their number
+     */
+    default long repeatAll(String type) {
+        return 0;
+    }
+
+    /**
+     * {@linkplain #discard Deletes} all failed messages of a type, also those that are still being retried, in batches that commit one by one.
+     *
+     * @param type the type of the receivers
+     * @return their number
+     */
+    default long discardAll(String type) {
+        return 0;
     }
 
     /**

@@ -67,8 +67,7 @@ final class WaitsAndQueues {
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "MessageInbox", // one batch: 50 small messages, or a large one
-            "MessageHints", // the names of one page of receivers
-            "Permits", // one entry for each instance whose transaction waits
+            "AdmissionRule", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name
             "StuckChildren", // one entry for each child that had work, and for each start

@@ -504,7 +504,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         deliverMessages();
         host.stops().passivateIdle();
         thread.runAll();
-        if (record.expiresAt() <= time.epochMillis()) {
+        if (record.expiresAt() <= time.epochMillis()
+                && messages.table.withMessages(List.of(name()), true).isEmpty()) {
             record = record.removed(null, time.epochMillis());
         }
     }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
@@ -43,7 +44,7 @@ final class ProbedMessages {
     ProbedMessages(MessageCodec codec, Time time) {
         MessageRows rows = new MessageRows();
         TransactionsWithoutSql transactions = new TransactionsWithoutSql();
-        this.table = new MemoryMessages(() -> rows, () -> transactions, MemoryMessages.USUAL);
+        this.table = new MemoryMessages(() -> rows, () -> transactions, MessagePolicies.USUAL);
         this.codec = codec;
         this.time = time;
     }
@@ -78,6 +79,11 @@ final class ProbedMessages {
                 throw new IllegalArgumentException("the delay of a message must not be negative, but is " + newDelay);
             }
             return new Sender(newDelay);
+        }
+
+        @Override
+        public <T> T toExisting(String type, String id, Class<T> api) {
+            return to(type, id, api);
         }
 
         @Override

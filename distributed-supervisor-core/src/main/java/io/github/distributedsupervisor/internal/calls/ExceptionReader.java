@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +43,7 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
      * @param declared the exceptions that the called method declares
      */
     public Exception read(String child, Failure failed, List<Class<?>> declared) {
-        Exception rejection = Rejection.in(failed, child);
+        Exception rejection = Rejection.isRetryLater(failed) ? retryLater(failed) : Rejection.in(failed, child);
         if (rejection != null) {
             return rejection;
         }
@@ -57,6 +59,14 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
                 type -> type.getName().equals(failed.type()) || classes.formOf(type.getName()) != null;
         Exception answer = failed.crashed() ? null : new Copying(declared).nearest(thrown, fits);
         return answer == null ? text : attach(answer, text);
+    }
+
+    private RetryLaterException retryLater(Failure failed) {
+        Thrown thrown = failed.thrown();
+        byte[] field = thrown == null ? null : thrown.layers().get(0).values().get("retryAfter");
+        return field != null && codec.decode(field) instanceof Duration delay
+                ? RetryLaterException.after(delay, failed.message())
+                : new RetryLaterException(failed.message());
     }
 
     /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */

@@ -13,6 +13,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,9 +31,18 @@ import org.jspecify.annotations.Nullable;
  * @param signature see {@link ChildMethods#signatureOf}
  * @param headers the trace and the context of the sender
  * @param arguments an encoded array
+ * @param onlyFor null if it may create its receiver. Otherwise {@link #ANY_LIFE}, or the id of the start of the one child that it is for
  */
 @SuppressWarnings("ArrayRecordComponent") // messages are not compared
-public record MessageContent(UUID key, String signature, Map<String, String> headers, byte[] arguments) {
+public record MessageContent(
+        UUID key,
+        String signature,
+        Map<String, String> headers,
+        byte[] arguments,
+        @Nullable UUID onlyFor) {
+
+    /** For whichever child has the name. */
+    public static final UUID ANY_LIFE = new UUID(0, 0);
 
     /** The signature of a hint, which tells a receiver to read its messages. No method can have it. */
     public static final String HINT = "~messages";
@@ -41,14 +51,38 @@ public record MessageContent(UUID key, String signature, Map<String, String> hea
     public static final String CREATES = "creates";
 
     private static final byte FORMAT = 10;
+
+    /** Has {@link #onlyFor} behind the key. */
+    private static final byte FOR_EXISTING = 11;
+
     private static final int LONGEST_TEXT = 500;
+
+    public MessageContent(UUID key, String signature, Map<String, String> headers, byte[] arguments) {
+        this(key, signature, headers, arguments, null);
+    }
+
+    /** The {@link #onlyFor} of a message, even if the rest of it cannot be read. */
+    public static @Nullable UUID onlyFor(StoredMessage message) {
+        ByteBuffer bytes = ByteBuffer.wrap(message.content());
+        int at = 1 + 2 * Long.BYTES;
+        return bytes.limit() >= at + 2 * Long.BYTES && bytes.get(0) == FOR_EXISTING
+                ? new UUID(bytes.getLong(at), bytes.getLong(at + Long.BYTES))
+                : null;
+    }
+
+    /** Whether a child has sent it to itself, so that it ends with that child. */
+    public static boolean isToItself(StoredMessage message) {
+        return !ANY_LIFE.equals(Objects.requireNonNullElse(onlyFor(message), ANY_LIFE));
+    }
 
     public byte[] toBytes() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(FORMAT);
-            out.writeLong(key.getMostSignificantBits());
-            out.writeLong(key.getLeastSignificantBits());
+            out.writeByte(onlyFor == null ? FORMAT : FOR_EXISTING);
+            for (UUID id : onlyFor == null ? List.of(key) : List.of(key, onlyFor)) {
+                out.writeLong(id.getMostSignificantBits());
+                out.writeLong(id.getLeastSignificantBits());
+            }
             write(signature, out);
             out.writeInt(headers.size());
             for (Map.Entry<String, String> header : new TreeMap<>(headers).entrySet()) {
@@ -71,16 +105,17 @@ public record MessageContent(UUID key, String signature, Map<String, String> hea
     public static MessageContent of(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         byte format = in.readByte();
-        if (format != FORMAT) {
+        if (format != FORMAT && format != FOR_EXISTING) {
             throw new IOException("this node cannot read messages of format " + format + "; upgrade it");
         }
         UUID key = new UUID(in.readLong(), in.readLong());
+        UUID onlyFor = format == FOR_EXISTING ? new UUID(in.readLong(), in.readLong()) : null;
         String signature = read(in);
         Map<String, String> headers = new HashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
             headers.put(read(in), read(in));
         }
-        return new MessageContent(key, signature, headers, in.readAllBytes());
+        return new MessageContent(key, signature, headers, in.readAllBytes(), onlyFor);
     }
 
     private static String read(DataInputStream in) throws IOException {

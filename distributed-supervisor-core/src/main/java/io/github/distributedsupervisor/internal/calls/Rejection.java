@@ -37,9 +37,6 @@ public enum Rejection {
 
     /** The exception for the caller; null when the failure is an exception of the child. */
     static @Nullable SupervisorException in(ExceptionReader.Failure failed, String child) {
-        if (isRetryLater(failed)) {
-            return new RetryLaterException(failed.message());
-        }
         for (Rejection each : values()) {
             if (failed.refused() && each.type().equals(failed.type())) {
                 return each.toException("child '" + child + "' " + failed.message());

@@ -179,6 +179,18 @@ final class ChildInstance {
         } else {
             used = true;
             turns.take(messages.workFor(delivery));
+            if (inbox != null && turns.anyOpen()) {
+                inbox.stop(); // a long poll must not hold a place
+            }
+        }
+    }
+
+    /** Frees what others wait for, although a thread may still run the child's code. Can be called on any thread. */
+    void abandon() {
+        background.abandon();
+        MessageInbox inbox = turns.transactions().inbox();
+        if (inbox != null) {
+            inbox.freePlaces();
         }
     }
 
@@ -186,8 +198,11 @@ final class ChildInstance {
     boolean receive() {
         MessageInbox inbox = turns.transactions().inbox();
         StoredMessage next = inbox == null ? null : inbox.next();
+        if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused()) {
+            return true;
+        }
         if (inbox == null || next == null) {
-            return inbox != null && inbox.wasCreatedForNothing() && endIfUnused();
+            return false;
         }
         MessageDelivery delivery = new MessageDelivery(parts, once, inbox, next);
         context.receives(delivery);
@@ -216,6 +231,12 @@ final class ChildInstance {
     boolean hasDurableMessages() {
         MessageInbox inbox = turns.transactions().inbox();
         return inbox != null && inbox.isActive();
+    }
+
+    /** Can be called on any thread. */
+    boolean awaitsDurableMessages() {
+        MessageInbox inbox = turns.transactions().inbox();
+        return inbox != null && inbox.keepsAwake();
     }
 
     Work workFor(RunningChild.DueRun run) {

@@ -484,7 +484,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
         stage.set(Stage.OVER);
         ending.hear(Ending.Heard.OWN_THREAD);
         timers.close();
-        instance.background.abandon();
+        instance.abandon();
     }
 
     private boolean isOpen() {
@@ -606,6 +606,6 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean hasTimers() {
-        return timers.anyActive() || instance.hasDurableMessages() || instance.background.isActive();
+        return timers.anyActive() || instance.awaitsDurableMessages() || instance.background.isActive();
     }
 }

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Outcome;
 import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ record EndOfTurn(
         @Nullable Throwable failure,
         boolean refused,
         String why) {
+
+    /** The delay that the child has asked for; null if it has not. */
+    @Nullable
+    Duration retryAfter() {
+        return failure instanceof RetryLaterException later ? later.retryAfter().orElse(null) : null;
+    }
 
     boolean savesAll() {
         return outcome.saved() == Saved.ALL;

@@ -61,7 +61,7 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
         return switch (warning) {
             case NONE -> "continues from its last commit";
             case CRASH -> "crashed" + adviceOn(failure);
-            case MESSAGE -> "crashed in a durable message, which is repeated until it has used up its attempts";
+            case MESSAGE -> "has failed in a durable message, which is retried until it has used up its attempts";
             case COMMIT ->
                 (reported ? "crashed" : "has rolled back") + ", because a commit has failed"
                         + (counts()

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.spi.MessageObserver;
@@ -35,6 +36,7 @@ final class MessageDelivery implements Work {
     private final OnceCalls once;
     private final MessageInbox inbox;
     private final StoredMessage message;
+    private final int losses;
     private Stage stage = Stage.WAITING;
 
     /** Null until the turn has ended, and for a duplicate. */
@@ -48,6 +50,7 @@ final class MessageDelivery implements Work {
 
     private enum Stage {
         WAITING,
+        /** It is deleted without running, because its key is known, or an earlier child has sent it to itself. */
         DUPLICATE,
         IN_TRANSACTION,
         /** Its method may act on another system. */
@@ -68,6 +71,7 @@ final class MessageDelivery implements Work {
         this.once = once;
         this.inbox = inbox;
         this.message = message;
+        this.losses = inbox.lossesOf(message);
         try {
             read();
         } catch (Throwable e) {
@@ -129,6 +133,14 @@ final class MessageDelivery implements Work {
 
     @Override
     public Admission admit() {
+        if (MessageContent.isToItself(message) && !inbox.reception.life().equals(MessageContent.onlyFor(message))) {
+            stage = Stage.DUPLICATE;
+            return Admission.ANSWERED;
+        }
+        if (losses > 0 && content != null && !announceAttempt()) {
+            inbox.heldBack();
+            return Admission.SKIPPED;
+        }
         try {
             if (content != null) {
                 leaveContext = parts.child().contexts().restore(content.headers());
@@ -143,14 +155,27 @@ final class MessageDelivery implements Work {
         } catch (RuntimeException e) {
             unreadable = e;
         }
-        note(MessageFailure.untried(message, LogText.explain(Objects.requireNonNull(unreadable)), now()));
+        note(rules().untried(LogText.explain(Objects.requireNonNull(unreadable))));
         return Admission.SKIPPED;
+    }
+
+    /** Returns whether the attempt may begin. Any kill makes some messages suspects, so the first loss is not reported. */
+    private boolean announceAttempt() {
+        MessageFailure noted = rules().beforeAttempt(losses);
+        if (!save(noted)) {
+            return false;
+        }
+        inbox.reception.forgetFailover();
+        if (losses > 1) {
+            report(noted);
+        }
+        return noted.status() == FailedMessage.Status.RETRYING;
     }
 
     /** @param reply what a call with this request key would get */
     private Admission withKnownKey(@Nullable Reply reply) {
         if (reply instanceof Reply.Failed failed && failed.type().equals(Rejection.FULL.type())) {
-            note(MessageFailure.untried(message, "its receiver " + failed.message(), now()));
+            note(rules().untried("its receiver " + failed.message()));
             return Admission.SKIPPED;
         }
         if (reply instanceof Reply.Failed failed && !failed.type().equals(Rejection.NOT_KEPT.type())) {
@@ -163,8 +188,8 @@ final class MessageDelivery implements Work {
         return Admission.ANSWERED;
     }
 
-    private long now() {
-        return services.time().epochMillis();
+    private RetryRules rules() {
+        return inbox.rulesFor(message);
     }
 
     private void observe(MessageContent read) {
@@ -216,25 +241,34 @@ final class MessageDelivery implements Work {
         String cause = failure == null ? "its method has asked for a rollback" : LogText.explain(failure);
         switch (ended.outcome().retry()) {
             case NO, SOON -> {} // it stays the next one
-            case BACK_OFF -> backOff(ended);
-            case ATTEMPT -> note(MessageFailure.ofAttempt(message, cause, inbox.table.retries(), now()));
+            case BACK_OFF -> backOff(ended, cause);
+            case ATTEMPT ->
+                note(ended.end() == End.FATAL_ERROR ? rules().failedFatally(losses, cause) : rules().crashed(cause));
             case SET_ASIDE ->
                 note(
                         failure instanceof UncallableException
-                                ? MessageFailure.untried(message, cause, now())
+                                ? rules().untried(cause)
                                 : MessageFailure.refusal(message, cause));
-            case DEAD_LETTER -> note(new MessageFailure(message.attempts() + 1, MessageFailure.NEVER, cause));
+            case DEAD_LETTER -> note(rules().deadLetter(cause));
         }
     }
 
     /** The note delays the next attempt. It also shows operators a message that never gets through, and lets them discard it. */
-    private void backOff(EndOfTurn ended) {
+    private void backOff(EndOfTurn ended, String cause) {
+        if (ended.end() == End.RETRY_LATER) {
+            note(rules().retryLater(cause, ended.retryAfter()));
+            return;
+        }
         if (parts.ending().wasInterrupted() || parts.owner().owner().outage() != null) {
             return;
         }
         boolean leftNothing = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT;
-        save(MessageFailure.ofSetback(
-                message, "its receiver " + ended.why(), leftNothing, inbox.table.retries(), now()));
+        String why = "its receiver " + ended.why();
+        MessageFailure noted =
+                ended.end() == End.NO_TRANSACTION ? rules().notBegun(why) : rules().failedTransiently(why, leftNothing);
+        if (save(noted) && noted.status() == FailedMessage.Status.DEAD_LETTER) {
+            report(noted);
+        }
         inbox.readAgain();
     }
 
@@ -247,17 +281,16 @@ final class MessageDelivery implements Work {
         }
     }
 
+    private void report(MessageFailure noted) {
+        Class<?> type = parts.child().classOf(parts.child().get());
+        parts.owner().owner().messageFailed(MessageContent.describe(message, noted, services.codec(), type));
+    }
+
     /** A later message may pass this one only when its refusal is saved. */
     private void note(MessageFailure noted) {
         boolean saved = save(noted);
         if (saved) {
-            parts.owner()
-                    .owner()
-                    .messageFailed(MessageContent.describe(
-                            message,
-                            noted,
-                            services.codec(),
-                            parts.child().classOf(parts.child().get())));
+            report(noted);
         }
         if (saved && noted.status() == FailedMessage.Status.REFUSED) {
             inbox.handled();

@@ -5,11 +5,16 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +29,11 @@ final class MessageInbox {
     /** The reply that asks for another hint. */
     static final Reply MORE = new Reply.Answer(Payload.NULL);
 
+    /** After this time a batch ends early, so that slow receivers take turns, and a pause takes effect. */
+    private static final long BATCH_MILLIS = 1_000;
+
     final MessageTable table;
+    final Reception reception;
 
     private final InstanceParts parts;
     private final Queue<StoredMessage> batch = new ArrayDeque<>();
@@ -37,29 +46,55 @@ final class MessageInbox {
     private boolean mailboxIsNext;
     private boolean createdForNothing;
     private boolean mayBeCreated;
-    private volatile boolean active;
+    private boolean hasAnswered;
+    private long readAtMillis;
+    private volatile long hintExpiresAtNanos;
+
+    /** Asked for with a hint, and given back at the end of the batch. */
+    private volatile Permits.@Nullable Permit place;
+
+    private volatile Permits.@Nullable Permit lastChance;
 
     MessageInbox(InstanceParts parts, MessageTable table) {
         this.parts = parts;
         this.table = table;
+        this.reception = parts.owner().owner().receptionOf(parts.name(), table.policies());
     }
 
     void hinted(Delivery hint) {
         long now = parts.services().time().nanos();
         unread.removeIf(each -> each.isExpired(now)); // during an outage
         unread.add(hint);
-        active = true;
+        hintExpiresAtNanos = now + TimeUnit.MILLISECONDS.toNanos(hint.envelope().remainingMillis());
+        askForPlace();
+    }
+
+    private void askForPlace() {
+        if (place == null && !unread.isEmpty()) {
+            Permits.Permit asked = reception.place(parts.thread()::wake);
+            place = asked;
+            asked.acquire();
+        }
     }
 
     /** Whether there is a message to handle, or a reason to read. Can be called on any thread. */
     boolean isActive() {
-        return active;
+        Permits.Permit own = place;
+        Permits.Permit last = lastChance;
+        return own != null && own.isGranted() && (last == null || last.isGranted());
+    }
+
+    /** A child that waits for a place may sleep when its hint has expired, because the dispatcher then wakes another. Any thread. */
+    boolean keepsAwake() {
+        return isActive()
+                || (place != null
+                        && (hintExpiresAtNanos - parts.services().time().nanos() > 0 || reception.failedOverAt() > 0));
     }
 
     /** The next message, which stays until it is {@link #handled}. Null when there is none, or the mailbox has its turn. */
     @Nullable
     StoredMessage next() {
-        if (!active || (mailboxIsNext && parts.mailbox().hasNext())) {
+        if (!isActive() || (mailboxIsNext && parts.mailbox().hasNext())) {
             mailboxIsNext = false;
             return null;
         }
@@ -71,20 +106,41 @@ final class MessageInbox {
             endBatch(DONE);
             return null;
         }
+        if (lastChance == null && lossesOf(next) == RetryRules.MOST_LOSSES - 1) {
+            Permits.Permit asked = reception.lastChance(parts.thread()::wake);
+            lastChance = asked;
+            return asked.acquire() ? next : null;
+        }
         return next;
     }
 
-    /** Whether the last read has found nothing, although a hint that may have created this child had asked for it. */
+    /** See {@link RetryRules#losses}. Only a message that was due before a failover can have caused it. */
+    int lossesOf(StoredMessage message) {
+        long failedOverAt = reception.failedOverAt();
+        boolean hostWasLost = message.dueSince() < failedOverAt && !message.holdsBack(failedOverAt);
+        return hostWasLost || message.failure() != null ? rulesFor(message).losses(hostWasLost) : 0;
+    }
+
+    RetryRules rulesFor(StoredMessage message) {
+        return RetryRules.of(
+                message,
+                table,
+                parts.services().calls().defaults(),
+                parts.services().time());
+    }
+
+    /** Whether the last read has found nothing that may create this child, although a hint may have done that. */
     boolean wasCreatedForNothing() {
         return createdForNothing;
     }
 
     /** Whether the messages are handled for which a hint may have created this child. */
     boolean hasServedItsCreator() {
-        return mayBeCreated && !active;
+        return mayBeCreated && place == null;
     }
 
     private void read() {
+        readAtMillis = parts.services().time().millis();
         served.addAll(unread);
         unread.clear();
         try {
@@ -94,7 +150,7 @@ final class MessageInbox {
             mayBeCreated = served.stream()
                     .anyMatch(hint -> MessageContent.CREATES.equals(
                             hint.envelope().headers().get(MessageContent.HINT)));
-            createdForNothing = mayBeCreated && batch.isEmpty();
+            createdForNothing = mayBeCreated && (batch.isEmpty() || MessageContent.onlyFor(batch.element()) != null);
         } catch (RuntimeException e) {
             parts.owner().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again
         }
@@ -111,8 +167,8 @@ final class MessageInbox {
     void handled() {
         mailboxIsNext = true;
         batch.remove();
-        if (batch.isEmpty()) {
-            endBatch(more ? MORE : DONE);
+        if (batch.isEmpty() || lastChance != null || parts.services().time().millis() - readAtMillis > BATCH_MILLIS) {
+            endBatch(more || !batch.isEmpty() ? MORE : DONE);
         }
     }
 
@@ -126,7 +182,12 @@ final class MessageInbox {
         batch.clear();
     }
 
-    /** The next instance goes on. */
+    /** Can be called on any thread, for an instance whose method may never return. */
+    void freePlaces() {
+        Stream.of(place, lastChance).filter(Objects::nonNull).forEach(Permits.Permit::release);
+    }
+
+    /** This instance takes no message for now, and asks for another hint. */
     void stop() {
         served.addAll(unread);
         unread.clear();
@@ -137,7 +198,23 @@ final class MessageInbox {
         List<Delivery> answered = List.copyOf(served);
         served.clear();
         batch.clear();
-        active = !unread.isEmpty();
-        answered.forEach(hint -> hint.reply(reply));
+        freePlaces();
+        place = null;
+        lastChance = null;
+        askForPlace();
+        if (!answered.isEmpty()) {
+            answer(() -> answered.forEach(hint -> hint.reply(reply)));
+        }
+    }
+
+    /** The answer lets the dispatcher wake the next child, so the first one waits until there is memory for that. */
+    private void answer(Runnable replies) {
+        long delay = hasAnswered ? 0 : reception.millisAfterWake();
+        hasAnswered = true;
+        if (delay == 0) {
+            replies.run();
+        } else {
+            parts.services().timer().after(delay, replies);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.Map;
@@ -69,6 +70,8 @@ public interface ProcessOwner {
     /** Why no transaction could commit now; null when it may. */
     @Nullable
     String outage();
+
+    Reception receptionOf(String name, MessagePolicies policies);
 
     /** The row of a durable message has got this failure. */
     default void messageFailed(FailedMessage message) {}

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ final class RunHandling {
         private final long firedAt;
         private ChildChange.@Nullable EndOfRun end;
         private Retry retry = Retry.NO;
+        private @Nullable Duration retryAfter;
 
         Run(RunningChild.DueRun due, long firedAt) {
             this.due = due;
@@ -87,6 +89,7 @@ final class RunHandling {
         @Override
         public void ended(EndOfTurn turn) {
             retry = turn.outcome().retry();
+            retryAfter = turn.retryAfter();
             Throwable failure = turn.failure();
             if (failure != null) {
                 log(turn, failure);
@@ -124,7 +127,7 @@ final class RunHandling {
             if (end != null) {
                 due.report(end);
             } else if (retry == Retry.BACK_OFF) {
-                due.backOff();
+                due.backOff(retryAfter);
             } else if (retry == Retry.SOON && !parts.ending().crashed()) {
                 due.notDone();
             }

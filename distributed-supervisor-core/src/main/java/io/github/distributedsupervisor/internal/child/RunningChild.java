@@ -196,7 +196,7 @@ public interface RunningChild {
         void notDone();
 
         /** Like {@link #notDone}, with a delay that grows with each attempt. */
-        default void backOff() {
+        default void backOff(@Nullable Duration asked) {
             notDone();
         }
 

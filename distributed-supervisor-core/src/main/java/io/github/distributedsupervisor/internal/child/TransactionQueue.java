@@ -22,8 +22,8 @@ final class TransactionQueue {
     private final InstanceParts parts;
     private volatile boolean waits;
 
-    /** Those of which the child has one; null when it has none. */
-    private @Nullable Permits held;
+    /** Null when the child has none. */
+    private Permits.@Nullable Permit held;
 
     TransactionQueue(InstanceParts parts) {
         this.parts = parts;
@@ -35,8 +35,8 @@ final class TransactionQueue {
     }
 
     /** @param needed null for a turn without a transaction */
-    boolean passes(@Nullable Permits needed) {
-        if (held != needed) {
+    boolean passes(@Nullable Permits needed, String group) {
+        if (held != null && !held.serves(needed, group)) {
             release();
         }
         if (needed == null) {
@@ -47,10 +47,10 @@ final class TransactionQueue {
             release();
             waits = true; // for ever if the instance was replaced
             var unused = written.thenRunAsync(() -> goOn(null), Runnable::run);
-        } else if (held != null || needed.acquire(() -> goOn(needed))) {
-            held = needed;
-        } else {
-            waits = true;
+        } else if (held == null) {
+            Permits.Permit permit = needed.permit(group, this::goOn);
+            waits = !permit.acquire();
+            held = waits ? null : permit;
         }
         return !waits;
     }
@@ -61,22 +61,16 @@ final class TransactionQueue {
      */
     void awaitToFinish(Permits needed) {
         CompletableFuture<Boolean> granted = new CompletableFuture<>();
-        Runnable grant = () -> {
-            if (!granted.complete(true)) {
-                needed.release();
-            }
-        };
+        held = needed.permit(Permits.FINISHING, permit -> granted.complete(true));
         try {
-            if (needed.acquireToFinish(grant)) {
-                granted.complete(true);
+            if (!held.acquire()) {
+                granted.get(FINISH_MILLIS, TimeUnit.MILLISECONDS);
             }
-            granted.get(FINISH_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("child '{}' commits without a permit", parts.name(), e);
         }
-        held = granted.complete(false) ? null : needed;
     }
 
     /** Keeps a message that was put back from being tried again at once. */
@@ -86,7 +80,7 @@ final class TransactionQueue {
     }
 
     /** Can be called on any thread. */
-    private void goOn(@Nullable Permits granted) {
+    private void goOn(Permits.@Nullable Permit granted) {
         parts.thread().order(() -> {
             held = granted;
             waits = false;
@@ -95,7 +89,7 @@ final class TransactionQueue {
 
     /** Called after each turn, and when the child gives its thread back without having used its permit. */
     void release() {
-        Permits given = held;
+        Permits.Permit given = held;
         held = null;
         if (given != null) {
             given.release();

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.internal.transactions.Transactions.Boundary;
@@ -68,7 +69,8 @@ final class TransactionalCommits implements TurnTransactions {
     public boolean mayBegin(Work work) {
         Method method = work.method();
         boundary = method == null ? null : transactions.boundaryOf(parts.child().get(), type, method);
-        boolean passes = queue.passes(boundary == null ? null : boundary.permits());
+        String group = work.durableMessage() == null ? Permits.CALLS : MessageTable.typeOf(parts.name());
+        boolean passes = queue.passes(boundary == null ? null : boundary.permits(), group);
         received = passes ? work.durableMessage() : null;
         return passes;
     }

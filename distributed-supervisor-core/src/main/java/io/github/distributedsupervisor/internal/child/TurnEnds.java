@@ -207,15 +207,15 @@ final class TurnEnds {
     }
 
     private Warning warningOn(EndOfTurn turn, Throwable failure) {
+        if (turn.outcome().retry() == TurnRules.Retry.ATTEMPT) {
+            return Warning.MESSAGE;
+        }
         if (turn.end() == End.FAILED_COMMIT || commits.isFailedCommit(failure)) {
             return Warning.COMMIT;
         }
         if (turn.end() == End.RETRY_LATER && !child.isTransactional() && !hasNewDefaults()) {
             return Warning.RETRY_LATER;
         }
-        Instance instance = turn.outcome().instance();
-        return instance == Instance.CRASH
-                ? Warning.CRASH
-                : instance == Instance.UNCOUNTED_CRASH ? Warning.MESSAGE : Warning.NONE;
+        return turn.outcome().instance() == Instance.CRASH ? Warning.CRASH : Warning.NONE;
     }
 }

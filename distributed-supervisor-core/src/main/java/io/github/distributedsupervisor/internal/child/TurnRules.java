@@ -80,7 +80,7 @@ final class TurnRules {
         NO,
         /** As soon as an instance can take it. */
         SOON,
-        /** With growing delays, and without a limit. */
+        /** With growing delays. Only a message has limits, which {@code RetryRules} applies. */
         BACK_OFF,
         /** With growing delays, until the attempts of the message are used up. */
         ATTEMPT,
@@ -115,13 +115,12 @@ final class TurnRules {
             case BUSINESS_EXCEPTION -> message ? decide(child, work, End.ROLLBACK) : DONE;
             case ROLLBACK -> new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW_IF_CHANGED);
             case RETRY_LATER -> {
-                Retry later = retry(work, Retry.NO, Retry.BACK_OFF, Retry.ATTEMPT);
+                Retry later = retry(work, Retry.NO, Retry.BACK_OFF, Retry.BACK_OFF);
                 yield child == ChildKind.PLAIN
                         ? new Outcome(Saved.ALL, Caller.OUTCOME, later, Instance.CONTINUES)
                         : unsaved(Caller.OUTCOME, later, Instance.NEW_IF_CHANGED);
             }
-            case CRASH -> unsaved(Caller.CRASH, afterFault, afterCrash);
-            case FATAL_ERROR -> unsaved(Caller.CRASH, afterFault, Instance.CRASH);
+            case CRASH, FATAL_ERROR -> unsaved(Caller.CRASH, afterFault, afterCrash);
             case ABNORMAL_STOP ->
                 unsaved(Caller.UNKNOWN, retry(work, Retry.SOON, Retry.SOON, Retry.ATTEMPT), afterCrash);
             case ABNORMAL_STOP_WITH_ANSWER -> unsaved(Caller.OUTCOME, afterFault, afterCrash);

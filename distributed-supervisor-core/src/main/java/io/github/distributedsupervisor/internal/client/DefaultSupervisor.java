@@ -376,7 +376,10 @@ public final class DefaultSupervisor implements DistributedSupervisor {
         return new SupervisorStatistics(
                 parts.host().stuckChildren(),
                 parts.host().abandonedChildren(),
-                parts.messenger().droppedCasts.count(),
+                parts.messenger().droppedCasts.count()
+                        + (parts.messages() == null
+                                ? 0
+                                : parts.messages().office().dropped()),
                 parts.channels().lateReplies(),
                 parts.events().dropped(),
                 new AuditReport(

@@ -28,8 +28,10 @@ final class FormatAgreement {
     /** Has receipts and escaped ids, and the values of format 7. */
     private static final int WITH_RECEIPTS = 8;
 
-    /** What this node announces. Format 9 has transactional children. */
-    static final int NEWEST = 9;
+    private static final int WITH_TRANSACTIONS = 9;
+
+    /** What this node announces. Format 11 has messages that do not create their receiver. */
+    static final int NEWEST = 11;
 
     private static final String TRANSACTIONS_LINE =
             TRANSACTIONS + "=in use (versions before 0.4 cannot join this cluster)\n";
@@ -101,11 +103,16 @@ final class FormatAgreement {
     /** The same for format 9. */
     @Nullable
     String useFormat9(Collection<Announcement> others) {
-        String why = whoLacks(NEWEST, usesTransactions, others);
+        String why = whoLacks(WITH_TRANSACTIONS, usesTransactions, others);
         if (why == null) {
             usesTransactions = true;
         }
         return why;
+    }
+
+    /** Keeps no node out, because an earlier one lists such a message as unreadable, and does not run it. */
+    static @Nullable String whoLacksFormat11(Collection<Announcement> others) {
+        return whoLacks(NEWEST, true, others);
     }
 
     private static @Nullable String whoLacks(int format, boolean inUse, Collection<Announcement> others) {

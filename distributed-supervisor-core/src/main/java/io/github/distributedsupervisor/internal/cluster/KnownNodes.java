@@ -214,6 +214,11 @@ final class KnownNodes {
         return format.useFormat9(others.values());
     }
 
+    @Nullable
+    String whoLacksFormat11() {
+        return FormatAgreement.whoLacksFormat11(others.values());
+    }
+
     /** Counts children that were assigned to a node, until that node announces its own number. */
     void placed(String node, int count) {
         placed.merge(node, count, Integer::sum);

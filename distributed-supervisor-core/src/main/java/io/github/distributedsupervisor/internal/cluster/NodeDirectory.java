@@ -138,6 +138,11 @@ public class NodeDirectory {
         return known.useFormat9();
     }
 
+    /** Names a node that knows neither format 11 nor paused types; null if there is none. */
+    public @Nullable String whoLacksFormat11() {
+        return known.whoLacksFormat11();
+    }
+
     /** Whether a node has announced that it knows the operation for several messages. */
     public boolean readsBatches(String node) {
         Announcement announcement = known.of(node);

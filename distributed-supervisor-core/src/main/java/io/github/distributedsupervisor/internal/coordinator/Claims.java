@@ -16,8 +16,10 @@ import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class Claims {
     private final ChildHost host;
     private final UnsavedStates unsaved;
     private final Arrivals arrivals;
+    private final Function<String, CompletableFuture<Boolean>> hasMessages;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
     public Claims(
@@ -39,7 +42,9 @@ public final class Claims {
             CoordinatedRecords records,
             ChildHost host,
             UnsavedStates unsaved,
-            Arrivals arrivals) {
+            Arrivals arrivals,
+            Function<String, CompletableFuture<Boolean>> hasMessages) {
+        this.hasMessages = hasMessages;
         this.context = context;
         this.directory = context.directory();
         this.types = types;
@@ -122,6 +127,31 @@ public final class Claims {
         if (postponesExpiry(record)) {
             return; // its spec is about to be updated
         }
+        if (record.phase() == Phase.PASSIVE && record.transactional()) {
+            var unused = hasMessages
+                    .apply(record.name())
+                    .thenAcceptAsync(
+                            any -> expire(record, any), context.threads().control());
+        } else {
+            removeNow(record);
+        }
+    }
+
+    /** A child for which a durable message waits is not idle, so its idle time begins again. */
+    private void expire(ChildRecord record, boolean isAwaited) {
+        if (!isAwaited) {
+            removeNow(record);
+            return;
+        }
+        Consumer<NodeReply> nobody = reply -> {};
+        records.read(record.name(), nobody, whole -> {
+            if (whole != null && ChildRecord.same(whole, record)) {
+                records.write(whole, whole.passive(null, 0, context.time().epochMillis()), nobody);
+            }
+        });
+    }
+
+    private void removeNow(ChildRecord record) {
         Condition condition = clearance(record);
         if (condition != null && host.hasNothingOf(record.name())) {
             if (record.hostedBy(directory.self())) {

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.Mailbox;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.LocalChild;
@@ -28,6 +29,8 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.time.Duration;
@@ -51,6 +54,8 @@ public class ChildHost implements ProcessOwner {
     private static final Logger LOG = LogText.logger(ChildHost.class);
 
     public final ChildEvents events;
+    public final Receivers receivers;
+    public final FailureReports failedMessages;
 
     private final DueRuns dueRuns;
     private final RecordSaves records;
@@ -63,7 +68,6 @@ public class ChildHost implements ProcessOwner {
     private final ChildStops stops;
     private final StuckChildren stuck = new StuckChildren();
     private final LimitedWarnings setbacks;
-    private final LimitedWarnings failedMessages;
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
 
@@ -73,7 +77,8 @@ public class ChildHost implements ProcessOwner {
         this.records = parts.records();
         this.children = new HostedChildren(new ChildCatalog(parts.node(), records::sleeping));
         this.time = parts.time();
-        this.failedMessages = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
+        this.receivers = new Receivers(parts);
+        this.failedMessages = new FailureReports(time, parts.events());
         this.setbacks = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());
@@ -161,6 +166,7 @@ public class ChildHost implements ProcessOwner {
         if (now - stuckLookedForMillis >= StuckChildren.LONG_MILLIS / 6) {
             stuckLookedForMillis = now;
             stuck.look(children::find, now);
+            failedMessages.summarize();
         }
     }
 
@@ -279,6 +285,10 @@ public class ChildHost implements ProcessOwner {
         }
         child.addStartWaiter(replyTo);
         children.catalog.hosts(record);
+        if (reason == StartReason.FAILOVER && record.transactional()) {
+            child.failedOverAt = time.epochMillis();
+            parts.node().failedOver(child.name);
+        }
         life.start(child);
     }
 
@@ -342,6 +352,8 @@ public class ChildHost implements ProcessOwner {
         InstanceEnd end = process.instanceEnd();
         if (end.warning() == InstanceEnd.Warning.NONE) {
             LOG.debug("child '{}' {}", process.name(), end.describe(thrown), thrown);
+        } else if (end.warning() == InstanceEnd.Warning.MESSAGE) {
+            failedMessages.crashed(process.name(), end.describe(thrown), thrown);
         } else if (child != null && !child.leaving()) {
             LOG.warn("child '{}' {}", child.name, end.describe(thrown), thrown);
         }
@@ -413,23 +425,18 @@ public class ChildHost implements ProcessOwner {
         return child != null && child.woke(process);
     }
 
-    /** Also for a message that has not reached its receiver. Any thread. */
+    @Override
+    public Reception receptionOf(String name, MessagePolicies policies) {
+        HostedChild child = find(name);
+        if (child == null) {
+            throw new NotCommittedException("this instance has left the node");
+        }
+        return receivers.receptionOf(child, policies);
+    }
+
     @Override
     public void messageFailed(FailedMessage message) {
-        String text =
-                "message " + message.id() + " to child '" + message.receiver() + "', for " + message.method() + ", ";
-        failedMessages.warn(text
-                + switch (message.status()) {
-                    case RETRYING -> "is going to be repeated, and holds back the later ones: ";
-                    case DEAD_LETTER ->
-                        "has failed " + message.attempts()
-                                + " times. It holds back the later ones until an operator repeats or discards it: ";
-                    case REFUSED -> "is refused and set aside: ";
-                }
-                + message.cause());
-        if (message.status() != FailedMessage.Status.RETRYING) {
-            parts.events().dispatch(listener -> listener.messageSetAside(message));
-        }
+        failedMessages.failed(message);
     }
 
     @Override
@@ -488,6 +495,7 @@ public class ChildHost implements ProcessOwner {
 
     /** Interrupts the remaining children and answers their callers, because the supervisor is closed. Any thread. */
     public void close() {
+        failedMessages.summarizeNow();
         for (HostedChild child : children.view()) {
             child.mailbox.seal(null);
             child.mailbox.giveUpTakenCall("the supervisor of its node was closed before the child answered");

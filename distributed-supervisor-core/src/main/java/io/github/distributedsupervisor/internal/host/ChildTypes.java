@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
+import io.github.distributedsupervisor.internal.transactions.DurableClasses;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.time.Duration;
@@ -110,6 +111,14 @@ public final class ChildTypes {
     /** The names of the types in alphabetical order, for log messages and exceptions. */
     public Set<String> known() {
         return new TreeSet<>(factories.keySet());
+    }
+
+    /** The types that may receive durable messages. A factory need not tell its class, and that of a job does not. */
+    public Set<String> receivers() {
+        Set<String> all = known();
+        all.removeIf(type -> isUrgent(type)
+                || !classOf(type).map(DurableClasses::isTransactional).orElse(true));
+        return all;
     }
 
     /** See {@link ChildFactory#isUrgent}. */

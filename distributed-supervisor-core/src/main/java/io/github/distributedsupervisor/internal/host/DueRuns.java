@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.internal.support.ControlThread;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -113,10 +114,12 @@ public final class DueRuns {
         return retry == null ? run.next() : retry.at();
     }
 
-    private void backOff(HostedChild child, PlannedRun run) {
+    private void backOff(HostedChild child, PlannedRun run, @Nullable Duration asked) {
         HostedChild.RunRetry earlier = child.retries.get(run);
         int failures = earlier == null ? 0 : earlier.failures();
-        long delay = (long) Math.min((double) LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
+        long delay = asked != null
+                ? Math.max(PUT_OFF_MILLIS, asked.toMillis())
+                : (long) Math.min((double) LONGEST_RETRY_MILLIS, PUT_OFF_MILLIS * Math.pow(2, failures));
         child.retries = child.retries.isEmpty() ? new HashMap<>() : child.retries;
         child.retries.put(run, new HostedChild.RunRetry(failures + 1, time.epochMillis() + delay));
         changed(child, true);
@@ -272,8 +275,8 @@ public final class DueRuns {
         }
 
         @Override
-        public void backOff() {
-            runs.onControl(this, () -> runs.backOff(child, run));
+        public void backOff(@Nullable Duration asked) {
+            runs.onControl(this, () -> runs.backOff(child, run, asked));
         }
 
         private void repeatAfter(long millis) {

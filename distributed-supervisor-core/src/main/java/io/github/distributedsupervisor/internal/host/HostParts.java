@@ -57,6 +57,9 @@ public record HostParts(
         /** Whether a child acts only in its runs, and begins one only when its row says so. */
         boolean announcesRuns(ChildRecord record);
 
+        /** A transactional child has come here from a lost host. */
+        default void failedOver(String name) {}
+
         /** Whether it is known before the start of a child that its class has {@code fastFailover}. */
         default boolean failsOverFast(ChildRecord record) {
             return false;

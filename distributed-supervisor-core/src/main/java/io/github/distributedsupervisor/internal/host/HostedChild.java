@@ -66,6 +66,9 @@ public final class HostedChild {
     @Nullable
     ChildRecord last;
 
+    /** See {@link io.github.distributedsupervisor.internal.child.Reception#failedOverAt}. */
+    volatile long failedOverAt;
+
     /** The alarm for its next run. */
     @Nullable
     Alarm alarm;

@@ -41,7 +41,7 @@ final class Channel {
 
     private final SharedSpace.Part space;
     private final List<Pending> refused = new ArrayList<>();
-    private @Nullable String route;
+    private volatile @Nullable String route;
     private @Nullable String hint;
     private Whereabouts.Found delay = Whereabouts.Found.ON_ITS_WAY;
     private boolean recovering;
@@ -164,6 +164,10 @@ final class Channel {
         nextSequence = 0;
         route = null;
         return true;
+    }
+
+    boolean hasRoute() {
+        return route != null;
     }
 
     private boolean findRoute() {

@@ -97,6 +97,12 @@ public final class Channels {
         }
     }
 
+    /** Whether the child is on this node, or was found on another one a moment ago. */
+    boolean hasRoute(String name) {
+        Channel channel = channels.get(name);
+        return whereabouts.isHere(name) || (channel != null && channel.hasRoute());
+    }
+
     private Channel channel(String name) {
         Channel present = channels.get(name);
         // the name is checked only when its channel is created

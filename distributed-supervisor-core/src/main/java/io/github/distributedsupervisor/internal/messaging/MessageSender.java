@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
@@ -42,7 +44,7 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             CallerContexts contexts,
             @Nullable Observing observing,
             MessageTable table,
-            MessageHints hints) {}
+            PostOffice office) {}
 
     @Override
     public DurableMessages after(Duration newDelay) {
@@ -55,12 +57,25 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
 
     @Override
     public <T> T to(String type, String id, Class<T> api) {
+        return proxy(type, id, api, true);
+    }
+
+    @Override
+    public <T> T toExisting(String type, String id, Class<T> api) {
+        return proxy(type, id, api, false);
+    }
+
+    private <T> T proxy(String type, String id, Class<T> api, boolean creates) {
         String receiver = EntityName.of(type, id);
         requireReceiver(type, api);
         return api.cast(Proxy.newProxyInstance(
                 api.getClassLoader(), new Class<?>[] {api}, (proxy, method, arguments) -> {
                     if (method.getDeclaringClass() != Object.class) {
-                        send(receiver, method, arguments == null ? new Object[0] : arguments);
+                        send(
+                                receiver,
+                                method,
+                                arguments == null ? new Object[0] : arguments,
+                                onlyFor(receiver, creates));
                         return null;
                     }
                     return switch (method.getName()) {
@@ -103,7 +118,25 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
         });
     }
 
-    private void send(String receiver, Method method, @Nullable Object[] arguments) {
+    /** See {@link MessageContent#onlyFor()}. */
+    private @Nullable UUID onlyFor(String receiver, boolean creates) {
+        boolean endsWithSender = receiver.equals(CurrentChild.name())
+                && parts.office().parts.defaults().includes(Defaults.V0_5);
+        HostedChild self = endsWithSender ? parts.host().find(receiver) : null;
+        if (creates && self == null) {
+            return null;
+        }
+        String earlier = parts.context().directory().whoLacksFormat11();
+        if (earlier != null && !creates) {
+            throw new NodeUnavailableException(
+                    "nothing was sent to child '" + receiver + "' with toExisting, because " + earlier);
+        }
+        return earlier != null
+                ? null
+                : self == null ? MessageContent.ANY_LIFE : self.record().startId();
+    }
+
+    private void send(String receiver, Method method, @Nullable Object[] arguments, @Nullable UUID onlyFor) {
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException(
@@ -116,11 +149,13 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
         MessageObserver.Sending sending = observe(receiver, signature);
         try {
             Map<String, String> headers = Messenger.merged(sending == null ? Map.of() : sending.headers(), context);
-            insert(new MessageTable.NewMessage(
-                    receiver,
-                    parts.context().time().epochMillis() + delay.toMillis(),
-                    !delay.isZero(),
-                    new MessageContent(UUID.randomUUID(), signature, headers, encoded).toBytes()));
+            insert(
+                    new MessageTable.NewMessage(
+                            receiver,
+                            parts.context().time().epochMillis() + delay.toMillis(),
+                            !delay.isZero(),
+                            new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes()),
+                    onlyFor == null);
         } catch (RuntimeException e) {
             ended(sending, e);
             throw e;
@@ -159,9 +194,10 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
         return parts.context().settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
     }
 
-    private void insert(MessageTable.NewMessage message) {
-        parts.hints().inUse();
-        Runnable committed = message.delayed() ? () -> {} : () -> parts.hints().hint(message.receiver());
+    private void insert(MessageTable.NewMessage message, boolean creates) {
+        parts.office().sweep.sent();
+        String receiver = message.receiver(); // the hint must not keep the content in memory
+        Runnable committed = message.delayed() ? () -> {} : () -> parts.office().committed(receiver, creates);
         List<Runnable> ofTurn = CurrentChild.outgoing();
         if (ofTurn != null && CurrentChild.transaction() == InTransaction.NO) {
             insertWithTurn(message, committed, ofTurn);

@@ -8,9 +8,12 @@ import io.github.distributedsupervisor.internal.decisions.Placement;
 import io.github.distributedsupervisor.internal.decisions.UnreadableStates;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.messaging.PostOffice;
+import io.github.distributedsupervisor.internal.messaging.WaitingMessages;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest.Query;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.rows.RowNode;
 import java.util.Collection;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,9 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     private final Set<String> announcing;
     private final Set<String> failingOverFast;
 
+    /** Empty in a set-up without durable messages. */
+    private volatile Optional<WaitingMessages> messages = Optional.empty();
+
     /**
      * @param announcing the types of children that act only in their runs
      * @param failingOverFast those whose class has {@code fastFailover}
@@ -40,6 +47,26 @@ public class BackLinks implements RowNode, HostParts.Node, NodeDirectory.Load, M
     public BackLinks(Set<String> announcing, Set<String> failingOverFast) {
         this.failingOverFast = Set.copyOf(failingOverFast);
         this.announcing = Set.copyOf(announcing);
+    }
+
+    // ---- durable messages
+
+    public void follow(PostOffice office) {
+        messages = Optional.of(office.waiting);
+    }
+
+    CompletableFuture<Boolean> hasMessages(String name) {
+        return messages.map(each -> each.keep(name)).orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
+    @Override
+    public void failedOver(String name) {
+        messages.ifPresent(each -> each.failedOver(name));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> end(ChildRecord child, Supplier<CompletableFuture<Outcome>> tombstone) {
+        return messages.map(each -> each.end(child, tombstone)).orElseGet(tombstone);
     }
 
     // ---- the directory

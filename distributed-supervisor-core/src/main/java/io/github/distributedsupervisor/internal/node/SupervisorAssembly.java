@@ -69,9 +69,9 @@ import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
-import io.github.distributedsupervisor.internal.messaging.MessageHints;
 import io.github.distributedsupervisor.internal.messaging.MessageSender;
 import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.messaging.PostOffice;
 import io.github.distributedsupervisor.internal.messaging.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.messaging.TimeoutCauses;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
@@ -204,13 +204,12 @@ public final class SupervisorAssembly {
         Late<NodeRuntime> runtime = new Late<>();
         Late<DefaultSupervisor> supervisor = new Late<>();
         Late<Channels> channels = new Late<>();
-        Late<Optional<MessageHints>> hints = new Late<>();
         AtomicBoolean closed = new AtomicBoolean();
 
         // the records, and the view of the cluster
         FlightRecorder recorder = recorder(plan, node, time, threads, links);
         List<SupervisorListener> listeners = new ArrayList<>(plan.listeners());
-        List<MemberListener> memberListeners = new ArrayList<>(List.of(links, ofSenders(channels, hints)));
+        List<MemberListener> memberListeners = new ArrayList<>(List.of(links, ofSenders(channels)));
         if (recorder != null) {
             listeners.add(recorder);
             memberListeners.add(recordingNodes(recorder, links));
@@ -335,9 +334,10 @@ public final class SupervisorAssembly {
                         calls.contexts(),
                         observing,
                         table,
-                        new MessageHints(context, table, channels.get(), host, types)))
+                        new PostOffice(context, table, channels.get(), host, types)))
                 .orElse(null);
-        hints.set(Optional.ofNullable(messages).map(MessageSender.Parts::hints));
+        Optional<PostOffice> office = Optional.ofNullable(messages).map(MessageSender.Parts::office);
+        office.ifPresent(links::follow);
         CoordinatorClient coordinators = new CoordinatorClient(
                 context, (request, replyTo) -> links.parts.get().requests().control(request, replyTo), causes);
 
@@ -355,7 +355,7 @@ public final class SupervisorAssembly {
                         () -> {
                             causes.watchThreads();
                             messenger.droppedCasts.summarize();
-                            hints.get().ifPresent(MessageHints::sweep);
+                            office.ifPresent(each -> each.sweep.begin());
                         }));
         runtime.set(new NodeRuntime(parts, hostList, events, closed));
         supervisor.set(new DefaultSupervisor(
@@ -439,7 +439,7 @@ public final class SupervisorAssembly {
                 directory.partitions().count(),
                 () -> links.parts.get().loop().look());
         Arrivals arrivals = new Arrivals(threads);
-        Claims claims = new Claims(context, types, records, host, unsaved, arrivals);
+        Claims claims = new Claims(context, types, records, host, unsaved, arrivals, links::hasMessages);
         Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
         Coordinator coordinator =
@@ -602,13 +602,8 @@ public final class SupervisorAssembly {
                 .collect(Collectors.toSet());
     }
 
-    private static MemberListener ofSenders(Late<Channels> channels, Late<Optional<MessageHints>> hints) {
+    private static MemberListener ofSenders(Late<Channels> channels) {
         return new MemberListener() {
-            @Override
-            public void removed(String node) {
-                hints.get().ifPresent(MessageHints::nodeHasLeft);
-            }
-
             @Override
             public void emptied(String node) {
                 channels.get().avoid(node);

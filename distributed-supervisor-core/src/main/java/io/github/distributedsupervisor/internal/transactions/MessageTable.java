@@ -2,6 +2,11 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The durable messages of one supervisor. Any thread; the methods block. Times are in epoch millis. */
 public interface MessageTable {
@@ -26,14 +31,34 @@ public interface MessageTable {
      */
     record Batch(List<StoredMessage> messages, boolean more) {}
 
+    /** A place in the list of failed messages, which has the dead letters first, and the refused messages last. */
+    record Position(int rank, long id) {
+
+        public static final Position FIRST = new Position(0, 0);
+
+        public static Position of(StoredMessage failed) {
+            int rank = switch (Objects.requireNonNull(failed.failure()).status()) {
+                case DEAD_LETTER -> 0;
+                case RETRYING -> 1;
+                case REFUSED -> 2;
+            };
+            return new Position(rank, failed.id());
+        }
+    }
+
+    /** Empty for a name that no message can have. */
+    static String typeOf(String receiver) {
+        return receiver.substring(0, Math.max(0, receiver.indexOf(':')));
+    }
+
     /** Does not block. */
-    MessageFailure.Retries retries();
+    MessagePolicies policies();
 
     /**
      * Inserts a message in the transaction of this thread. Returns false when there is none, and throws an exception when
      * the message could not commit with it.
      *
-     * @param committed runs after the commit
+     * @param committed runs after the commit. It may be left out in a large transaction
      */
     boolean insertInTransaction(NewMessage message, Runnable committed);
 
@@ -43,13 +68,33 @@ public interface MessageTable {
     /** Commits a message alone. Never repeats that by itself. */
     void insert(NewMessage message);
 
-    /** The due messages of a receiver with the lowest ids. Ids commit out of order, so nobody may keep a cursor. */
+    /** The due messages of a receiver with the lowest ids; none while its type is paused. Ids commit out of order, so nobody may keep a cursor. */
     Batch next(String receiver);
+
+    /** Some due messages of a receiver that have a time for their retry, or are dead letters. */
+    List<StoredMessage> failedOf(String receiver);
 
     /** Notes a failure, unless the message is gone, or the row of its receiver has another incarnation. */
     boolean fail(StoredMessage message, MessageFailure failure, long incarnation);
 
-    /** Whether the table exists, and has a message. */
+    /** Deletes a due message, unless its receiver exists. */
+    boolean drop(StoredMessage message);
+
+    /** Deletes what ended children have sent to themselves. The names are given by the ids of their starts. */
+    void deleteOwn(Map<UUID, String> ended);
+
+    /** Gives a cause to some due messages of a type that have none, without delaying them. Returns whether more may be left. */
+    boolean explain(String type, String cause);
+
+    /** Those of some receivers that have a due message or a dead letter. Needs no table. */
+    Set<String> withMessages(List<String> receivers, boolean alsoDelayed);
+
+    /** Needs no table. */
+    Set<String> pausedTypes();
+
+    void setPaused(String type, boolean paused);
+
+    /** Whether the table exists, and has a message or a paused type. */
     boolean hasAny();
 
     /** Makes delayed messages due whose time has come. Returns whether it has left some for the next call. */
@@ -58,16 +103,24 @@ public interface MessageTable {
     /** The next receivers that have due messages, in the order of the index. */
     List<Head> heads(String after, int limit);
 
-    MessageBacklog backlog(long now);
+    /** By type. */
+    Map<String, MessageBacklog> backlog(long now);
 
-    /** See {@link io.github.distributedsupervisor.operations.MessageOperations#failed}. */
-    List<StoredMessage> failed(int limit);
+    /** @param type null for all */
+    List<StoredMessage> failed(@Nullable String type, Position after, int limit);
 
-    /** Forgets the failure of a message. Returns false when it has none, or is gone. */
-    boolean repeat(long id);
+    /**
+     * The lowest ids of the failed messages of a type above an id, in ascending order.
+     *
+     * @param alsoNoted whether those count that have a cause but no delay, as from {@link #explain}
+     */
+    List<Long> failedIds(String type, boolean alsoNoted, long after, int limit);
 
-    /** Deletes a message that has failed. */
-    boolean discard(long id);
+    /** Forgets the failures of messages. Returns how many had one. */
+    int repeat(List<Long> ids);
+
+    /** Deletes those of the messages that have failed, and returns their number. */
+    int discard(List<Long> ids);
 
     /** Deletes all messages of a receiver, also those that are delayed or have failed. Returns whether there was one. */
     boolean deleteAll(String receiver);

@@ -1,50 +1,99 @@
 package io.github.distributedsupervisor.internal.transactions;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.github.distributedsupervisor.internal.support.Settings;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Limits the connections that turns hold. The others wait in their order, and without a thread. Any thread. */
+/** Lets work wait without a thread until an {@link AdmissionRule} admits it. Any thread. */
 public final class Permits {
 
-    private final Deque<Runnable> waiting = new ArrayDeque<>();
-    /** Turns that have run their method. They block a thread, so they get every other permit. */
-    private final Deque<Runnable> finishing = new ArrayDeque<>();
+    /** The group of all turns that handle no durable message. No type can have such a name. */
+    public static final String CALLS = "~calls";
 
-    private boolean finishingIsNext;
-    private int free;
+    /** The group of the turns that have run their method, and block a thread until they have committed. */
+    public static final String FINISHING = "~finishing";
 
+    private final AdmissionRule<Permit> rule;
+
+    public Permits(AdmissionRule.Limits limits) {
+        this.rule = new AdmissionRule<>(limits);
+    }
+
+    /** Without a reserve. */
     public Permits(int count) {
-        this.free = count;
+        this(new AdmissionRule.Limits(count, group -> count, group -> 0));
     }
 
-    /** Takes a permit and returns true. Otherwise {@code granted} gets one later, and must not block. */
-    public boolean acquire(Runnable granted) {
-        return acquire(granted, waiting);
+    /** Turns share half of a pool. A quarter is the reserve, whose last connection is for calls. */
+    public static Permits ofConnections(int poolSize) {
+        int shared = Math.max(1, poolSize / 2);
+        int reserve = (poolSize - shared) / 2;
+        return new Permits(new AdmissionRule.Limits(
+                shared, group -> shared, group -> group.equals(CALLS) ? reserve : Math.max(0, reserve - 1)));
     }
 
-    /** Like {@link #acquire}, for a turn that has run its method. */
-    public boolean acquireToFinish(Runnable granted) {
-        return acquire(granted, finishing);
+    /** Durable messages share half of the threads of children. A quarter is the reserve, and the rest stays free for calls. */
+    public static Permits ofReceivers(Settings settings, MessagePolicies policies) {
+        int shared = mostReceivers(settings);
+        return new Permits(
+                new AdmissionRule.Limits(shared, type -> policies.of(type).concurrency(), type -> shared / 2));
     }
 
-    private synchronized boolean acquire(Runnable granted, Deque<Runnable> queue) {
-        if (free == 0) {
-            queue.add(granted);
-            return false;
+    public static int mostReceivers(Settings settings) {
+        return settings.virtualThreads() ? Integer.MAX_VALUE : Math.max(1, settings.childThreads() / 2);
+    }
+
+    /** @param granted hears of the end of a wait, on the thread that has released another permit. It must not block */
+    public Permit permit(String group, Consumer<Permit> granted) {
+        return new Permit(group, granted);
+    }
+
+    public synchronized int waiting(String group) {
+        return rule.waiting(group);
+    }
+
+    public synchronized boolean hasRoom(String group) {
+        return rule.hasRoom(group);
+    }
+
+    /** One request for a place. */
+    public final class Permit {
+        private final String group;
+        private final Consumer<Permit> listener;
+        private volatile boolean granted;
+
+        private Permit(String group, Consumer<Permit> listener) {
+            this.group = group;
+            this.listener = listener;
         }
-        free--;
-        return true;
-    }
 
-    public void release() {
-        Runnable next;
-        synchronized (this) {
-            finishingIsNext = !finishingIsNext;
-            next = (waiting.isEmpty() || (finishingIsNext && !finishing.isEmpty()) ? finishing : waiting).poll();
-            free += next == null ? 1 : 0;
+        /** Returns false when it has to wait. */
+        public boolean acquire() {
+            synchronized (Permits.this) {
+                granted = rule.add(group, this);
+                return granted;
+            }
         }
-        if (next != null) {
-            next.run();
+
+        public boolean isGranted() {
+            return granted;
+        }
+
+        /** A slow message must not inherit what is reserved for calls. */
+        public boolean serves(@Nullable Permits permits, String other) {
+            return Permits.this.equals(permits) && (other.equals(group) || other.equals(CALLS));
+        }
+
+        /** Frees its place, or ends its wait. May be called again. */
+        public void release() {
+            List<Permit> next;
+            synchronized (Permits.this) {
+                granted = false;
+                next = rule.remove(group, this);
+                next.forEach(each -> each.granted = true);
+            }
+            next.forEach(each -> each.listener.accept(each));
         }
     }
 }

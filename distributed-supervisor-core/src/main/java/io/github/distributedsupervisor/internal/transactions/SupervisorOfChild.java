@@ -41,7 +41,15 @@ public final class SupervisorOfChild {
 
         @Override
         public <T> T to(String type, String id, Class<T> api) {
-            T receiver = messages.to(type, id, api);
+            return inTurn(messages.to(type, id, api), type, id, api);
+        }
+
+        @Override
+        public <T> T toExisting(String type, String id, Class<T> api) {
+            return inTurn(messages.toExisting(type, id, api), type, id, api);
+        }
+
+        private <T> T inTurn(T receiver, String type, String id, Class<T> api) {
             return proxy(api, (proxy, method, arguments) -> {
                 if (method.getDeclaringClass() != Object.class
                         && !CurrentChild.name().equals(child)) {

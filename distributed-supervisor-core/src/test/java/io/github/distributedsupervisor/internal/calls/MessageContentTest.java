@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,10 +51,24 @@ class MessageContentTest {
     }
 
     @Test
+    void onlyAMessageForAnExistingChildNeedsFormat11() throws IOException {
+        MessageContent old = MessageContent.of(fixture());
+        UUID child = new UUID(3, -4);
+
+        byte[] bytes = new MessageContent(KEY, SIGNATURE, HEADERS, old.arguments(), child).toBytes();
+
+        assertThat(old.toBytes()).isEqualTo(fixture());
+        assertThat(HexFormat.of().formatHex(bytes))
+                .startsWith("0b0000000000000001fffffffffffffffe0000000000000003fffffffffffffffc");
+        assertThat(MessageContent.of(bytes).onlyFor()).isEqualTo(child);
+        assertThat(MessageContent.of(bytes).decode(codec)).containsExactly(arguments());
+    }
+
+    @Test
     void aMessageThatIsCutShortOrOfALaterFormatIsNotRead() throws IOException {
         byte[] bytes = fixture();
         assertThatThrownBy(() -> MessageContent.of(Arrays.copyOf(bytes, 30))).hasMessageContaining("damaged");
-        bytes[0]++;
-        assertThatThrownBy(() -> MessageContent.of(bytes)).hasMessageContaining("format 11");
+        bytes[0] = 12;
+        assertThatThrownBy(() -> MessageContent.of(bytes)).hasMessageContaining("format 12");
     }
 }

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Map;
 import java.util.Set;
@@ -92,6 +93,11 @@ public class QuietOwner implements ProcessOwner {
 
     private static <T> T none() {
         throw new AssertionError("not needed here");
+    }
+
+    @Override
+    public Reception receptionOf(String name, MessagePolicies policies) {
+        throw new UnsupportedOperationException("this owner has no durable messages");
     }
 
     @Override

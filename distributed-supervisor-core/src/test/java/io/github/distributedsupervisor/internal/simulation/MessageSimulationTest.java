@@ -116,14 +116,13 @@ class MessageSimulationTest {
         assertThat(first.trace()).isNotEmpty().isEqualTo(second.trace());
     }
 
-    /** Few seeds need the look after a loss, so that has only its script. */
     @ParameterizedTest
-    @EnumSource(names = "LOOK_AFTER_LOSS", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void randomFaultsFindAFailureWithout(Rule rule) {
         String expected = switch (rule) {
             case DELETION -> "a message takes effect twice";
             case NO_CURSOR, LOWEST_FIRST -> "a message overtakes an earlier one";
-            case SWEEP, LOOK_AFTER_LOSS -> MISSING;
+            case SWEEP -> MISSING;
         };
         assertThat(seeds().mapToObj(seed -> failureOf(withMessages(seed, false, rule)))
                         .anyMatch(failure -> failure != null && failure.contains(expected)))
@@ -159,8 +158,8 @@ class MessageSimulationTest {
 
     @Test
     void firstMessageArrivesAlthoughItCommitsLongAfterTheEndOfItsNode() {
-        needs(Rule.LOOK_AFTER_LOSS, MISSING, play -> {
-            play.simulation.runFor(LATE); // until the looks after the start are over
+        needs(Rule.SWEEP, MISSING, play -> {
+            play.simulation.runFor(LATE);
             play.messages.send(play.sender, 1, LATE - 5_000, End.COMMIT);
             play.simulation.end(play.sender, 10);
             play.endsAfter(LATE + 4 * Simulation.SWEEP, 1);

@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.internal.cluster.MemberListener;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.messaging.Channels;
-import io.github.distributedsupervisor.internal.messaging.MessageHints;
 import io.github.distributedsupervisor.internal.messaging.MessageSender;
+import io.github.distributedsupervisor.internal.messaging.PostOffice;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
@@ -36,7 +36,7 @@ final class NodeMessages implements MemberListener {
     private final Simulation simulation;
     private final SimulatedMessages messages;
     private Channels channels;
-    private MessageHints hints;
+    private PostOffice office;
     private AccountMessages account;
 
     NodeMessages(SimulatedNode node, Simulation simulation) {
@@ -58,9 +58,10 @@ final class NodeMessages implements MemberListener {
                 node.time(),
                 node.threads().timer(),
                 new Channels.Capacity(100, 100, new SharedSpace(1_000_000)));
-        hints = new MessageHints(context, table, channels, node.host(), TYPES);
+        office = new PostOffice(context, table, channels, node.host(), TYPES);
+        node.links.follow(office);
         MessageSender.Parts parts = new MessageSender.Parts(
-                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, hints);
+                context, TYPES, node.host(), AccountProcess.RULES.contexts(), null, table, office);
         account = new MessageSender(parts, Duration.ZERO).to(SimulatedClients.TYPE, "account", AccountMessages.class);
     }
 
@@ -101,14 +102,7 @@ final class NodeMessages implements MemberListener {
 
     void sweep() {
         if (messages != null && messages.uses(Rule.SWEEP)) {
-            hints.sweep();
-        }
-    }
-
-    @Override
-    public void removed(String member) {
-        if (messages != null && messages.uses(Rule.LOOK_AFTER_LOSS)) {
-            hints.nodeHasLeft();
+            office.sweep.begin();
         }
     }
 

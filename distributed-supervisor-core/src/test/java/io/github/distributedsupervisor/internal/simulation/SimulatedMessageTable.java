@@ -3,12 +3,17 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** The table of durable messages as one node sees it. All of them are for the {@link Account}, and none is delayed. */
 record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, MemoryRows.Access connection)
@@ -18,8 +23,8 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     private static final int BATCH = 3;
 
     @Override
-    public MessageFailure.Retries retries() {
-        return new MessageFailure.Retries(10, 1_000, 300_000);
+    public MessagePolicies policies() {
+        return MessagePolicies.USUAL;
     }
 
     @Override
@@ -84,7 +89,45 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
                 .toList();
     }
 
+    @Override
+    public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
+        return rows().values().stream().map(StoredMessage::receiver).collect(Collectors.toSet());
+    }
+
     // ---- not simulated
+
+    @Override
+    public List<StoredMessage> failedOf(String receiver) {
+        return List.of();
+    }
+
+    @Override
+    public void deleteOwn(Map<UUID, String> ended) {}
+
+    @Override
+    public Set<String> pausedTypes() {
+        return Set.of();
+    }
+
+    @Override
+    public boolean drop(StoredMessage message) {
+        throw new AssertionError("each message may create the account");
+    }
+
+    @Override
+    public boolean explain(String type, String cause) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
+    public void setPaused(String type, boolean paused) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
+    public List<Long> failedIds(String type, boolean alsoNoted, long after, int limit) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
 
     @Override
     public boolean releaseDelayed(long now) {
@@ -92,8 +135,8 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
-    public MessageBacklog backlog(long now) {
-        return MessageBacklog.NONE;
+    public Map<String, MessageBacklog> backlog(long now) {
+        return Map.of();
     }
 
     @Override
@@ -107,17 +150,17 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
-    public List<StoredMessage> failed(int limit) {
+    public List<StoredMessage> failed(String type, Position after, int limit) {
         throw new UnsupportedOperationException("there is no operator");
     }
 
     @Override
-    public boolean repeat(long id) {
+    public int repeat(List<Long> ids) {
         throw new UnsupportedOperationException("there is no operator");
     }
 
     @Override
-    public boolean discard(long id) {
+    public int discard(List<Long> ids) {
         throw new UnsupportedOperationException("there is no operator");
     }
 

@@ -20,8 +20,6 @@ final class SimulatedMessages {
         DELETION,
         /** Each sweep polls. */
         SWEEP,
-        /** A node that does not poll looks for messages after the loss of a member. */
-        LOOK_AFTER_LOSS,
         /** A receiver also reads ids below the last one that it has handled. */
         NO_CURSOR,
         /** A receiver reads the lowest ids first. */

@@ -5,8 +5,10 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.Confirmation;
 import io.github.distributedsupervisor.internal.child.HeldRecord;
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.child.RunningChild;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +91,11 @@ record WeakOwner(ProcessOwner host, Simulation simulation, AtomicReference<Compl
     @Override
     public void answersAfterWrites(RunningChild process, boolean fastFailover) {
         host.answersAfterWrites(process, fastFailover);
+    }
+
+    @Override
+    public Reception receptionOf(String name, MessagePolicies policies) {
+        return host.receptionOf(name, policies);
     }
 
     @Override

@@ -148,7 +148,13 @@ final class Console {
             case "history" -> tell("history", request);
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
             case "streams" -> streams(request);
-            case "messages" -> found(endpoint.about("messages", "backlog", text(request, "supervisor")));
+            case "messages" ->
+                found(endpoint.about(
+                        "messages",
+                        "backlog",
+                        text(request, "supervisor"),
+                        text(request, "type"),
+                        text(request, "after")));
             case "forecast" -> tell("nodes", request);
             default -> found(null);
         });
@@ -158,7 +164,7 @@ final class Console {
     Answer act(String topic, WebRequest request) {
         return answer(request, false, () -> switch (topic) {
             case "child" -> actOnChild(request);
-            case "node", "message" ->
+            case "node", "message", "message-type" ->
                 found(endpoint.actOnNode(
                         topic + "s",
                         required(request, "name"),

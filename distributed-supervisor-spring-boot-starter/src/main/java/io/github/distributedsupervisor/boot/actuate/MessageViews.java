@@ -2,12 +2,17 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
+import io.github.distributedsupervisor.operations.TypeBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Durable messages as the endpoint, the console and the health details show them. */
 final class MessageViews {
@@ -16,8 +21,35 @@ final class MessageViews {
 
     private MessageViews() {}
 
-    /** @param failed the first ones, with dead letters at the top */
-    record Backlog(long due, long delayed, long deadLetters, long refused, long oldestDueMillis, List<Failed> failed) {}
+    /**
+     * @param failed one page, with dead letters at the top
+     * @param next the cursor of the next page; null on the last
+     */
+    record Backlog(
+            long due,
+            long delayed,
+            long deadLetters,
+            long refused,
+            long oldestDueMillis,
+            List<OfType> types,
+            List<Failed> failed,
+            @Nullable String next) {}
+
+    record OfType(
+            String type, boolean paused, long due, long delayed, long deadLetters, long refused, long oldestDueMillis) {
+
+        static OfType of(TypeBacklog type) {
+            MessageBacklog numbers = type.backlog();
+            return new OfType(
+                    type.type(),
+                    type.paused(),
+                    numbers.due(),
+                    numbers.delayed(),
+                    numbers.deadLetters(),
+                    numbers.refused(),
+                    numbers.oldestDue().toMillis());
+        }
+    }
 
     /** @param id as text, because JavaScript rounds large numbers */
     record Failed(
@@ -35,20 +67,40 @@ final class MessageViews {
         return Objects.requireNonNullElse(supervisor.operations().messages(), MessageOperations.NONE);
     }
 
-    static Backlog backlogOf(DistributedSupervisor supervisor) {
+    /** The type and the cursor select the failed messages. */
+    static Backlog backlogOf(DistributedSupervisor supervisor, @Nullable String type, @Nullable String after) {
         MessageOperations messages = operationsOf(supervisor);
-        MessageBacklog numbers = messages.backlog();
+        List<OfType> types = messages.backlogByType().stream().map(OfType::of).toList();
+        FailedPage page = messages.failed(type, after, LISTED);
         return new Backlog(
-                numbers.due(),
-                numbers.delayed(),
-                numbers.deadLetters(),
-                numbers.refused(),
-                numbers.oldestDue().toMillis(),
-                numbers.equals(MessageBacklog.NONE)
-                        ? List.of()
-                        : messages.failed(LISTED).stream()
-                                .map(MessageViews::viewOf)
-                                .toList());
+                types.stream().mapToLong(OfType::due).sum(),
+                types.stream().mapToLong(OfType::delayed).sum(),
+                types.stream().mapToLong(OfType::deadLetters).sum(),
+                types.stream().mapToLong(OfType::refused).sum(),
+                types.stream().mapToLong(OfType::oldestDueMillis).max().orElse(0),
+                types,
+                page.messages().stream().map(MessageViews::viewOf).toList(),
+                page.next());
+    }
+
+    /** The result tells whether there is such a type. */
+    static BooleanSupplier actionOnType(DistributedSupervisor supervisor, String type, String action) {
+        MessageOperations messages = operationsOf(supervisor);
+        Consumer<String> change = switch (action) {
+            case "pause" -> messages::pause;
+            case "resume" -> messages::resume;
+            case "repeat" -> messages::repeatAll;
+            case "discard" -> messages::discardAll;
+            default -> throw new IllegalArgumentException("'action' is to be pause, resume, repeat or discard");
+        };
+        return () -> {
+            boolean known = messages.backlogByType().stream()
+                    .anyMatch(each -> each.type().equals(type));
+            if (known) {
+                change.accept(type);
+            }
+            return known;
+        };
     }
 
     private static Failed viewOf(FailedMessage message) {

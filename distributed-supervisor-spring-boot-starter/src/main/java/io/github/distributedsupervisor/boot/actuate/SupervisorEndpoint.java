@@ -187,6 +187,13 @@ public final class SupervisorEndpoint {
      */
     @ReadOperation
     public @Nullable Object about(@Selector String topic, @Selector String subject, @Nullable String supervisor) {
+        return about(topic, subject, supervisor, null, null);
+    }
+
+    /** The type and the cursor select failed messages. */
+    @Nullable
+    Object about(
+            String topic, String subject, @Nullable String supervisor, @Nullable String type, @Nullable String after) {
         refuseParameters("topic", "subject");
         DistributedSupervisor found = supervisors.find(supervisor);
         if (found == null) {
@@ -208,7 +215,7 @@ public final class SupervisorEndpoint {
                             : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
-                case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found) : null;
+                case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found, type, after) : null;
                 case "nodes" ->
                     nodeOf(found, subject)
                             .map(node -> Forecast.of(found.operations().ifLost(node)))
@@ -217,6 +224,8 @@ public final class SupervisorEndpoint {
             };
         } catch (SupervisorException e) {
             return Outcome.late(topic, subject, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw invalid(e);
         }
     }
 
@@ -293,8 +302,8 @@ public final class SupervisorEndpoint {
      * Moves all children away from a node, lets it accept children again, or accepts the loss of other nodes.
      *
      * @param topic {@code nodes}; or {@code messages}, with the id of a failed durable message in the place of the node, and
-     *     the action {@code repeat} or {@code discard}
-     *
+     *     the action {@code repeat} or {@code discard}; or {@code message-types}, with a type of receivers, and one of these
+     *     actions for all its failed messages, or {@code pause} or {@code resume}
      * @param node id, name or address of the node
      * @param action {@code drain}; {@code undrain}, which lets the node accept children again; or
      *     {@code accept-losses}, which declares that the missing nodes will not come back. A majority is then
@@ -319,6 +328,14 @@ public final class SupervisorEndpoint {
         DistributedSupervisor found = supervisors.find(supervisor);
         if (found != null && topic.equals("messages")) {
             return actOnMessage(found, node, action, security);
+        }
+        if (found != null && topic.equals("message-types")) {
+            try {
+                return outcome(
+                        found, security, action, "messages to " + node, MessageViews.actionOnType(found, node, action));
+            } catch (IllegalArgumentException e) {
+                throw invalid(e);
+            }
         }
         SupervisorNode target = found == null || !topic.equals("nodes")
                 ? null

@@ -31,7 +31,7 @@ enum SupervisorMeter {
     MESSAGES_BACKLOG(
             "messages.backlog",
             Kind.GAUGE,
-            "Durable messages that have not taken effect: due, delayed, dead or refused. Each node that has sent or found one counts those of the whole cluster, so take the maximum.",
+            "Durable messages that have not taken effect: due, delayed, dead or refused. Each node that can receive one, or has sent one, counts those of the whole cluster, so take the maximum.",
             "state"),
     MESSAGES_OLDEST(
             "messages.oldest",
@@ -71,7 +71,10 @@ enum SupervisorMeter {
             "failover",
             Kind.TIMER,
             "Time from when this node noticed the loss of a node until a child of that node ran here, recorded for each child."),
-    MESSAGES_DROPPED("messages.dropped", Kind.COUNTER, "Casts and sends from this node that reached no child."),
+    MESSAGES_DROPPED(
+            "messages.dropped",
+            Kind.COUNTER,
+            "Casts and sends from this node that reached no child, and durable messages of toExisting that found none."),
     REPLIES_LATE("replies.late", Kind.COUNTER, "Answers that came to this node after their caller had given up."),
     EVENTS_DROPPED("events.dropped", Kind.COUNTER, "Events that a listener of this node was too slow for."),
     CHILDREN_STUCK(

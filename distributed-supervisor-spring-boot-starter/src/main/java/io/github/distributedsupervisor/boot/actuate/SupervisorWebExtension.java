@@ -5,9 +5,10 @@ import io.github.distributedsupervisor.boot.actuate.RoleViews.SummaryWithRole;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
-/** Adds the role of this node to {@link SupervisorEndpoint#summary}, whose type is fixed. */
+/** Adds the role of this node to {@link SupervisorEndpoint#summary}, whose type is fixed, and parameters to {@code about}. */
 @EndpointWebExtension(endpoint = SupervisorEndpoint.class)
 @RegisterReflectionForBinding(SummaryWithRole.class)
 final class SupervisorWebExtension {
@@ -18,6 +19,17 @@ final class SupervisorWebExtension {
     SupervisorWebExtension(Supervisors supervisors, SupervisorEndpoint endpoint) {
         this.supervisors = supervisors;
         this.endpoint = endpoint;
+    }
+
+    @ReadOperation
+    @Nullable
+    Object about(
+            @Selector String topic,
+            @Selector String subject,
+            @Nullable String supervisor,
+            @Nullable String type,
+            @Nullable String after) {
+        return endpoint.about(topic, subject, supervisor, type, after);
     }
 
     @ReadOperation

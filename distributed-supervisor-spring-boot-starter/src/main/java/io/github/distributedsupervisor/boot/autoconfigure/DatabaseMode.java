@@ -27,7 +27,6 @@ import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.boot.internal.transactions.SpringTransactions;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.store.StoreBusyException;
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.nio.file.Path;
 import java.util.List;
@@ -148,7 +147,12 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     : properties;
             MessageTable messages = place == RecordPlace.DATABASE && JdbcMessageTable.isSupported(database.statements())
                     ? new JdbcMessageTable(
-                            database.statements(), tables, ofTables, owner, retriesOf(own.messages()), methods.sender())
+                            database.statements(),
+                            tables,
+                            ofTables,
+                            owner,
+                            own.messages().policies(),
+                            methods.sender())
                     : null;
             return new JdbcClusterDatabase(
                     database.childrenOf(owner),
@@ -163,13 +167,6 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     rows -> new SpringTransactions(methods, rows, messages),
                     messages);
         };
-    }
-
-    private static MessageFailure.Retries retriesOf(SupervisorProperties.Messages messages) {
-        return new MessageFailure.Retries(
-                messages.maxAttempts(),
-                messages.initialDelay().toMillis(),
-                messages.maxDelay().toMillis());
     }
 
     /** Creates the member so that it finds the others through the database. */

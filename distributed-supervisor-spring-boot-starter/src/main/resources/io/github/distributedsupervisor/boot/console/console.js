@@ -2,10 +2,10 @@ import { go, onChange, state } from './address.js';
 import { Problem, act, read } from './api.js';
 import { byId, choose, make, write } from './dom.js';
 import { showChild, showMissing, startDrawer, turnDrawer } from './drawer.js';
-import { showMessages } from './messages.js';
+import { failedPage, showMessages } from './messages.js';
 import { showDifferences, showFilters, showHealth, showNews, showNodes, showStatuses } from './overview.js';
 import { showRows, startTable } from './table.js';
-import { ACTIONS, forecastText, nodeNews } from './words.js';
+import { ACTIONS, TYPE_ACTIONS, forecastText, nodeNews } from './words.js';
 
 const INTERVAL = 1000;
 const LONGEST_INTERVAL = 5000;
@@ -87,11 +87,14 @@ async function refreshNews(signal) {
     if (differences) {
       showDifferences(differences, about.actions && ((action, target) => change('child', action, target)));
     }
-    const messages = await read('messages', {}, signal).catch(() => null);
+    const messages = await read('messages', failedPage(), signal).catch(() => null);
     if (messages) {
       deadLetters = messages.deadLetters;
       showHealth({ ...summary, deadLetters });
-      showMessages(messages, about.actions && ((action, target) => change('message', action, target)));
+      showMessages(messages, about.actions && change, () => {
+        newsAt = 0;
+        refresh();
+      });
     }
   }
 }
@@ -146,7 +149,7 @@ async function whatIf(node) {
 
 /** Says what will happen, does it when that is wanted, and says what came of it. */
 async function change(kind, action, target) {
-  const { label, text, danger, done } = ACTIONS[action];
+  const { label, text, danger, done } = (kind === 'message-type' ? TYPE_ACTIONS : ACTIONS)[action];
   const nodes = action === 'move' ? summary.nodes.filter(({ id, draining }) => id !== target.node?.id && !draining) : null;
   if (nodes?.length === 0) {
     say('There is no other node.', true);

@@ -1,6 +1,6 @@
 import { address, go } from './address.js';
-import { byId, make, sync, write } from './dom.js';
-import { count, duration, readable } from './words.js';
+import { byId, choose, make, sync, write } from './dom.js';
+import { TYPE_ACTIONS, count, duration, readable } from './words.js';
 
 const STATUSES = {
   RETRYING: ['warn', 'is going to be repeated, and holds back the later ones'],
@@ -8,22 +8,60 @@ const STATUSES = {
   REFUSED: ['quiet', 'was refused'],
 };
 
-/** Shows the backlog and the failures of durable messages, if there are any. */
-export function showMessages({ due, delayed, deadLetters, refused, oldestDueMillis, failed }, change) {
-  byId('messages').hidden = due + delayed + deadLetters + refused === 0;
+/** The type of the listed messages, and the cursors of the pages up to the one that is shown. */
+let listed = { type: '', cursors: [] };
+
+export const failedPage = () => ({ type: listed.type, after: listed.cursors.at(-1) });
+
+/** Shows the backlog and the failures of durable messages, if a type can receive some. */
+export function showMessages(messages, change, reload) {
+  const { types, failed, next } = messages;
+  byId('messages').hidden = types.length === 0;
+  write(byId('backlog'), backlogText(messages));
+  sync(byId('message-types'), types, (each) => [each.type, each.paused], (each) => showType(each, change), updateType);
+
+  const turn = (type, cursors) => {
+    listed = { type, cursors };
+    reload();
+  };
+  const { type, cursors } = listed;
+  byId('failed-pages').hidden = failed.length === 0 && !type && cursors.length === 0;
+  choose(byId('failed-type'), [['', 'All types'], ...types.map((each) => [each.type, each.type])], type);
+  byId('failed-type').onchange = (event) => turn(event.target.value, []);
+  Object.assign(byId('failed-previous'), { disabled: cursors.length === 0, onclick: () => turn(type, cursors.slice(0, -1)) });
+  Object.assign(byId('failed-next'), { disabled: !next, onclick: () => turn(type, [...cursors, next]) });
+  byId('failed-messages').hidden = failed.length === 0;
+  sync(byId('failed-messages'), failed, (each) => JSON.stringify(each), (each) => showFailed(each, change), () => {});
+}
+
+function backlogText({ due, delayed, deadLetters, refused, oldestDueMillis }) {
   const numbers = [[due, 'is due', 'are due'], [delayed, 'is delayed', 'are delayed'],
     [deadLetters, 'is a dead letter', 'are dead letters'], [refused, 'was refused', 'were refused']]
     .filter(([number]) => number > 0).map((each) => count(...each));
-  write(byId('backlog'), `${numbers.join(', ')}.${due + deadLetters ? ` The oldest has been due for ${duration(oldestDueMillis)}.` : ''}`);
-  byId('failed-messages').hidden = failed.length === 0;
-  sync(byId('failed-messages'), failed, (each) => JSON.stringify(each), (each) => showFailed(each, change), () => {});
+  return `${numbers.join(', ') || 'No message waits'}.${due + deadLetters ? ` The oldest has been due for ${duration(oldestDueMillis)}.` : ''}`;
+}
+
+function showType({ type, paused }, change) {
+  const button = (action) => {
+    const { label, danger } = TYPE_ACTIONS[action];
+    const onclick = () => change('message-type', action, { id: type, name: `Type ${type}` });
+    return make('button', { type: 'button', class: danger && 'danger', 'aria-label': `${label} messages to ${type}`, onclick }, `${label} …`);
+  };
+  return make('li', {}, make('div', { class: 'bar' },
+    make('p', {}, make('strong', {}, paused ? `${type} is paused: ` : `${type}: `), make('span')),
+    ...(change ? [paused ? 'resume' : 'pause', 'repeat', 'discard'].map(button) : [])));
+}
+
+function updateType(element, each) {
+  element.dataset.tone = each.deadLetters ? 'bad' : each.paused ? 'warn' : 'quiet';
+  write(element.querySelector('span'), backlogText(each));
 }
 
 function showFailed({ id, receiver, method, arguments: values, status, attempts, cause }, change) {
   const [tone, meaning] = STATUSES[status];
   const target = { id, name: `Message ${id} to ${readable(receiver)}` };
   const button = (action, label, style) => make('button',
-    { type: 'button', class: style, 'aria-label': `${label} message ${id}`, onclick: () => change(action, target) }, `${label} …`);
+    { type: 'button', class: style, 'aria-label': `${label} message ${id}`, onclick: () => change('message', action, target) }, `${label} …`);
   const open = (event) => {
     event.preventDefault();
     go({ child: receiver });

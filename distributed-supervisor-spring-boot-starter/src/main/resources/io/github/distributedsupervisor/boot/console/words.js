@@ -132,6 +132,31 @@ export function newsText({ node, left, complete, restarted }) {
   return `${node} was lost. ${whose} started again${longest ? ` within ${downtime(longest)}` : ''}.`;
 }
 
+/** Like ACTIONS, for all durable messages to one type. */
+export const TYPE_ACTIONS = {
+  pause: {
+    label: 'Pause',
+    text: () => 'No node delivers its messages until you resume it, even after a restart. They can still be sent, and calls go on.',
+    done: (name) => `${name} is paused.`,
+  },
+  resume: {
+    label: 'Resume',
+    text: () => 'The messages that have waited are delivered.',
+    done: (name) => `${name} is resumed.`,
+  },
+  repeat: {
+    label: 'Repeat failed',
+    text: () => 'All its failed messages get their attempts again, beginning now. That includes the refused ones.',
+    done: (name) => `${name} gets its failed messages again.`,
+  },
+  discard: {
+    label: 'Discard failed',
+    text: () => 'All its failed messages are deleted and never take effect. That includes those that are still being retried.',
+    danger: true,
+    done: (name) => `${name} is rid of its failed messages.`,
+  },
+};
+
 /** What an action is called, what it will do, and what is said afterwards. */
 export const ACTIONS = {
   repeat: {

@@ -25,6 +25,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,7 @@ class ProblemDetailsTest {
                 case "unpaid" -> new Unpaid();
                 case "unsendable" -> new Unsendable();
                 case "throttled" -> new Throttled();
+                case "limited" -> RetryLaterException.after(Duration.ofMillis(89_500), "secret");
                 case "busy" -> new RetryLaterException("secret");
                 default -> new IllegalStateException("secret");
             };
@@ -227,6 +229,7 @@ class ProblemDetailsTest {
             expect("full", 503, "1");
             expect("moved", 503, "1");
             expect("busy", 503, "1");
+            expect("limited", 503, "90");
             expect("late", 504, "");
             expect("unknown", 504, "");
             expect("repeated", 409, "");

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.FormerName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.MessageSetAsideEvent;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -257,29 +258,22 @@ class Post {
     }
 
     static SupervisorCluster start(int nodes, List<String> properties) {
-        String web = "spring.main.web-application-type";
-        System.setProperty(web, "none"); // Spring Boot reads this before the properties of the cluster
-        try {
-            return SupervisorCluster.builder()
-                    .nodes(nodes)
-                    .classes(Post.class)
-                    .properties(Stream.concat(
-                                    Stream.of(
-                                            "distributed-supervisor.store.initialize-schema=always",
-                                            "distributed-supervisor.cluster.name=post-" + UUID.randomUUID(),
-                                            "distributed-supervisor.cluster.type=database",
-                                            "distributed-supervisor.cluster.records=database",
-                                            "distributed-supervisor.sweep-interval=200ms",
-                                            "distributed-supervisor.propagate=mdc,security",
-                                            "management.endpoints.web.exposure.include=supervisor,health",
-                                            "distributed-supervisor.messages.max-attempts=3",
-                                            "distributed-supervisor.messages.initial-delay=10ms",
-                                            "distributed-supervisor.call-timeout=60s"),
-                                    properties.stream())
-                            .toArray(String[]::new))
-                    .start();
-        } finally {
-            System.clearProperty(web);
-        }
+        return Clusters.start(
+                Post.class,
+                nodes,
+                Stream.concat(
+                                Stream.of(
+                                        "distributed-supervisor.store.initialize-schema=always",
+                                        "distributed-supervisor.cluster.name=post-" + UUID.randomUUID(),
+                                        "distributed-supervisor.cluster.type=database",
+                                        "distributed-supervisor.cluster.records=database",
+                                        "distributed-supervisor.sweep-interval=200ms",
+                                        "distributed-supervisor.propagate=mdc,security",
+                                        "management.endpoints.web.exposure.include=supervisor,health",
+                                        "distributed-supervisor.messages.max-attempts=3",
+                                        "distributed-supervisor.messages.initial-delay=10ms",
+                                        "distributed-supervisor.call-timeout=60s"),
+                                properties.stream())
+                        .toList());
     }
 }

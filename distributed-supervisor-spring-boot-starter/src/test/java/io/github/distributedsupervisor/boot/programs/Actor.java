@@ -39,6 +39,8 @@ interface Actor {
     @Once
     CompletableFuture<Void> add(String mark);
 
+    void note(String mark);
+
     void setReminder();
 
     void setTimer();

@@ -43,6 +43,7 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
     @Override
     public void onStop(StopReason reason) {
         script.rests = reason == StopReason.PASSIVATED || reason == StopReason.TERMINATED;
+        script.terminated.compareAndSet(false, reason == StopReason.TERMINATED);
     }
 
     Attempt attempt() {
@@ -53,6 +54,12 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
         switch (effect) {
             case STATE -> state.add(mark);
             case REMINDER -> context.remind(mark, Duration.ofDays(1));
+            case DELAYED_SEND ->
+                context.supervisor()
+                        .messages()
+                        .after(Duration.ofDays(1))
+                        .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Actor.class)
+                        .note(mark + ".late");
             case ELEMENT -> elements.tryEmitNext(mark);
             case TERMINATION -> context.terminate();
             default -> throw new IllegalArgumentException(effect.name());
@@ -115,6 +122,11 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
     public CompletableFuture<Void> add(String mark) {
         state.add(mark);
         return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void note(String mark) {
+        state.add(mark);
     }
 
     @Override

@@ -94,6 +94,7 @@ enum Check {
     private static Step refusedCall(Kind kind, int id) {
         Step empty = Step.of(id, Work.CALL).with(id % 2 == 0 ? Ending.RETRY_LATER : Ending.LISTED_EXCEPTION);
         Step full = Step.of(id, Work.CALL, Effect.values()).with(empty.ending());
+        full = kind.isTransactional() ? full : full.without(Effect.DELAYED_SEND);
         if (kind.isTransactional() && kind.isAnnotated()) {
             return full;
         }
@@ -110,7 +111,9 @@ enum Check {
 
     private static Step forAnyDurableChild(Step step) {
         boolean special = step.work().isMessage() || step.work() == Work.PERIODIC;
-        return (special ? by(step, Work.CALL, Work.KEYED_CALL) : step).without(Effect.SEND);
+        return (special ? by(step, Work.CALL, Work.KEYED_CALL) : step)
+                .without(Effect.SEND)
+                .without(Effect.DELAYED_SEND);
     }
 
     private static Step by(Step step, Work plain, Work keyed) {

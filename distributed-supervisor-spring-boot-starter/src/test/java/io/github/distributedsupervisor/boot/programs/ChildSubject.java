@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.programs;
 
 import static io.github.distributedsupervisor.boot.programs.ClusterRunner.until;
 
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
@@ -16,8 +17,11 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -57,17 +61,57 @@ final class ChildSubject implements ClusterRunner.Subject {
         switch (step.then()) {
             case STAY -> {}
             case SLEEP -> sleepAfter(step);
+            case WAIT_A_DAY -> {
+                actor.view();
+                runner.jdbc.update("update supervised_message set due_at = 0 where receiver = ? and due_at > 0", name);
+                runner.awaitMessages(name);
+            }
+            case EXPIRE -> expireAfter(step);
+            case TERMINATE -> {
+                actor.view();
+                supervisor.terminateChild(name);
+            }
             case MOVE -> {
                 actor.view();
                 runner.moveAway(name, script.node);
             }
         }
-        Actor.View view = actor.view();
+        Actor.View view = viewWithoutOldMessages();
         seen.put(Aspect.STATE, view.state());
         seen.put(Aspect.REMINDERS, view.reminders());
         if (step.ending() != Ending.RESULT) {
             seen.put(Aspect.CRASHES, ofOtherNode().child(name).orElseThrow().restartsInWindow());
         }
+    }
+
+    private Actor.View viewWithoutOldMessages() {
+        Actor.View view = actor.view();
+        if (script.terminated.getAndSet(false)) {
+            until(
+                    "its own messages have ended with it",
+                    () -> runner.jdbc
+                            .queryForList("select id from supervised_message where receiver = ? and due_at > 0", name)
+                            .isEmpty());
+        }
+        return view;
+    }
+
+    /** A sleeping row changes only when its expiry is decided, and that of a child with a reminder is not due. */
+    private void expireAfter(Step step) {
+        boolean hasReminders = !viewWithoutOldMessages().reminders().isEmpty();
+        ChildSpec usual = ChildSpec.of(kind.name()).name(name);
+        supervisor.update(usual.expireAfter(Duration.ofMillis(1)));
+        sleepAfter(step);
+        Set<Object> asleep = new HashSet<>();
+        until("the expiry is decided", () -> {
+            Map<String, Object> row = runner.rowOf(name);
+            if (row.get("phase").equals("PASSIVE")) {
+                asleep.add(row.get("revision"));
+            }
+            return row.get("phase").equals("REMOVED") || asleep.size() > (hasReminders ? 0 : 1);
+        });
+        actor.view();
+        supervisor.update(usual);
     }
 
     /** No call follows successful work, because it would save what that has left unsaved. */

@@ -121,6 +121,13 @@ final class ClusterRunner implements Runner, AutoCloseable {
                 > 0;
     }
 
+    Map<String, Object> rowOf(String child) {
+        return jdbc.queryForMap(
+                "select phase, revision from supervised_child where cluster_name = ? and supervisor_name = 'default' and child_name = ?",
+                clusterName,
+                child);
+    }
+
     void moveAway(String child, String from) {
         DistributedSupervisor supervisor = cluster.supervisor(0);
         SupervisorNode other = supervisor.nodes().stream()

@@ -25,7 +25,17 @@ final class Generator {
             Kind.TRANSACTIONAL_ANNOTATED,
             Kind.TRANSACTIONAL_ANNOTATED);
     private static final List<Ending> ENDINGS = allAnd(Ending.values(), Ending.RESULT, Ending.RESULT, Ending.RESULT);
-    private static final List<Then> THENS = allAnd(Then.values(), Then.STAY, Then.STAY, Then.STAY, Then.STAY);
+    private static final List<Then> THENS = allAnd(
+            Then.values(),
+            Then.STAY,
+            Then.STAY,
+            Then.STAY,
+            Then.STAY,
+            Then.STAY,
+            Then.STAY,
+            Then.STAY,
+            Then.SLEEP,
+            Then.MOVE);
 
     private final SplittableRandom random;
     private final Kind kind;
@@ -70,11 +80,12 @@ final class Generator {
         return valid(choices, work -> Step.of(id, work)).work();
     }
 
-    private static int percentOf(Effect effect) {
+    private int percentOf(Effect effect) {
         return switch (effect) {
             case STATE -> 65;
             case SQL -> 45;
             case SEND, REMINDER, ELEMENT -> 30;
+            case DELAYED_SEND -> kind.isTransactional() ? 30 : 0;
             case TERMINATION -> 10;
         };
     }

@@ -21,6 +21,7 @@ final class Model {
     private final Set<String> reminders = new TreeSet<>();
     private final List<String> rows = new ArrayList<>();
     private final List<String> received = new ArrayList<>();
+    private final List<String> delayed = new ArrayList<>();
     private final Map<String, Ending> receipts = new HashMap<>();
     private List<String> saved = List.of();
     private int crashes;
@@ -52,13 +53,33 @@ final class Model {
         if (!kind.isPlain() || step.then() != Then.STAY) {
             saved = List.copyOf(state);
         }
-        expected.put(Aspect.STATE, List.copyOf(state));
         expected.put(Aspect.SAVED_AT_ANSWER, saved);
+        pass(step.then());
+        expected.put(Aspect.STATE, List.copyOf(state));
         expected.put(Aspect.REMINDERS, List.copyOf(reminders));
         expected.put(Aspect.ROWS, List.copyOf(rows));
         expected.put(Aspect.RECEIVED, List.copyOf(received));
         expected.put(Aspect.CRASHES, crashes);
         return expected;
+    }
+
+    private void pass(Then then) {
+        if (then == Then.WAIT_A_DAY) {
+            state.addAll(delayed);
+            delayed.clear();
+            saved = List.copyOf(state);
+        } else if (then == Then.TERMINATE || (then == Then.EXPIRE && reminders.isEmpty() && delayed.isEmpty())) {
+            end();
+        }
+    }
+
+    /** The receipts outlast the child. */
+    private void end() {
+        state.clear();
+        reminders.clear();
+        delayed.clear();
+        saved = List.of();
+        crashes = 0;
     }
 
     private void run(Step step, boolean maySend, Map<Aspect, Object> expected) {
@@ -90,17 +111,17 @@ final class Model {
         if (rules.keeps(Effect.SEND) && maySend) {
             received.add(mark);
         }
+        if (rules.keeps(Effect.DELAYED_SEND)) {
+            delayed.add(mark + ".late");
+        }
         if (rules.keeps(Effect.REMINDER)) {
             reminders.add(mark);
         }
         if (rules.countsTowardsQuarantine()) {
             crashes++;
         }
-        if (rules.keeps(Effect.TERMINATION)) { // the receipts outlast the child
-            state.clear();
-            reminders.clear();
-            saved = List.of();
-            crashes = 0;
+        if (rules.keeps(Effect.TERMINATION)) {
+            end();
         } else if (rules.crashes()) {
             state.clear();
             state.addAll(saved);

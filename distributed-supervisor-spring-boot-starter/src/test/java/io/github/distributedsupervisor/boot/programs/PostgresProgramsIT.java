@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.boot.Clusters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -8,6 +9,6 @@ class PostgresProgramsIT {
 
     @Test
     void programsDoWhatTheManualSays() {
-        ClusterRunner.assertProgramsHold(Stage.postgresql(), 20_000);
+        ClusterRunner.assertProgramsHold(Clusters.postgresql(), 20_000);
     }
 }

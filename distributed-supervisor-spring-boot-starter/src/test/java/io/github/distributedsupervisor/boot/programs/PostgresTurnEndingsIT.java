@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.boot.Clusters;
 import java.util.List;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -8,6 +9,6 @@ class PostgresTurnEndingsIT extends TurnEndingsContract {
 
     @Override
     List<String> database() {
-        return Stage.postgresql();
+        return Clusters.postgresql();
     }
 }

@@ -46,14 +46,16 @@ record Program(Kind kind, List<Step> steps) {
     /** Whether Java and the manual allow such an application. */
     boolean isValid() {
         return !steps.isEmpty()
-                && steps.stream().allMatch(step -> allowsWork(step) && allowsCallback(step) && allowsEnding(step))
+                && steps.stream()
+                        .allMatch(step ->
+                                allowsWork(step) && allowsCallback(step) && allowsEnding(step) && allowsDelays(step))
                 && steps.stream().allMatch(step -> step.work().effects().containsAll(step.effects()))
                 && steps.stream().skip(1).noneMatch(step -> step.work() == Work.PERIODIC);
     }
 
     private boolean allowsWork(Step step) {
         if (kind.isJob()) {
-            return step.work() == Work.JOB && step.then() != Then.SLEEP;
+            return step.work() == Work.JOB && (step.then() == Then.STAY || step.then() == Then.MOVE);
         }
         return switch (step.work()) {
             case CALL, CAST, EVENT, REMINDER, TIMER, CONSUME, CANCELLATION -> true;
@@ -62,6 +64,11 @@ record Program(Kind kind, List<Step> steps) {
             case PERIODIC -> kind.isPeriodic();
             case JOB -> false;
         };
+    }
+
+    private boolean allowsDelays(Step step) {
+        return (kind.isTransactional() && !kind.isJob())
+                || (!step.has(Step.Effect.DELAYED_SEND) && step.then() != Then.WAIT_A_DAY);
     }
 
     private boolean allowsCallback(Step step) {

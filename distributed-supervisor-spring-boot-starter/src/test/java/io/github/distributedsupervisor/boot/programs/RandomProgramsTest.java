@@ -1,11 +1,12 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.boot.Clusters;
 import org.junit.jupiter.api.Test;
 
 class RandomProgramsTest {
 
     @Test
     void programsDoWhatTheManualSays() {
-        ClusterRunner.assertProgramsHold(Stage.h2(), 500);
+        ClusterRunner.assertProgramsHold(Clusters.h2(), 500);
     }
 }

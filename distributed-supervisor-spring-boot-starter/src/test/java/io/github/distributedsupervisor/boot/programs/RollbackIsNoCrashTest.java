@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.boot.ChildCrashedEvent;
 import io.github.distributedsupervisor.boot.ChildRestartedEvent;
 import io.github.distributedsupervisor.boot.ChildStoppedEvent;
+import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.programs.Accounts.Account;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
@@ -45,7 +46,7 @@ class RollbackIsNoCrashTest {
     @CsvSource({"v0.5, 1, 0", "v0.4, 4, 1"})
     void rollbacksCountOnlyWithTheOlderDefaults(
             String defaults, int crashes, int warningsOfRollbacks, CapturedOutput log) {
-        try (SupervisorCluster cluster = Stage.start(1, Stage.h2(), "defaults=" + defaults)) {
+        try (SupervisorCluster cluster = Stage.start(1, Clusters.h2(), "defaults=" + defaults)) {
             DistributedSupervisor supervisor = cluster.supervisor();
             ConfigurableApplicationContext application =
                     (ConfigurableApplicationContext) cluster.node(0).applicationContext();

@@ -50,7 +50,7 @@ record Rules(Kind kind, Step step, Ending ending) {
     boolean keeps(Effect effect) {
         return reaches(effect)
                 && switch (effect) {
-                    case STATE, TERMINATION, ELEMENT -> keepsTurn();
+                    case STATE, DELAYED_SEND, TERMINATION, ELEMENT -> keepsTurn();
                     case REMINDER, SEND -> keepsTurn() || kind.isPlain();
                     case SQL -> commits() || !step.hasTransactionIn(kind);
                 };

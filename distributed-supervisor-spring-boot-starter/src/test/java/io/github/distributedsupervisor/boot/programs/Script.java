@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What a runner shares with all instances of one child. No rollback takes it back. */
@@ -24,6 +25,8 @@ final class Script {
 
     /** Whether the last instance has gone to sleep or was terminated. */
     volatile boolean rests;
+
+    final AtomicBoolean terminated = new AtomicBoolean();
 
     private boolean maySleep;
     private ChildContext.Timer keepsAwake = () -> {};

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.programs;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
 import io.github.distributedsupervisor.test.ClusterNode;
 import io.github.distributedsupervisor.test.SupervisorCluster;
@@ -79,16 +80,6 @@ class Stage {
                 aspect.name());
     }
 
-    static List<String> h2() {
-        return List.of("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID()
-                + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000;QUERY_CACHE_SIZE=64");
-    }
-
-    static List<String> postgresql() {
-        return List.of(
-                "spring.datasource.url=" + System.getProperty("postgresql.url"), "spring.datasource.username=postgres");
-    }
-
     /** Delays are short and time limits long, so that a busy machine changes no result. */
     static SupervisorCluster start(int nodes, List<String> database, String... overrides) {
         List<String> properties = new ArrayList<>(database);
@@ -107,22 +98,12 @@ class Stage {
                                 "call-timeout=60s"),
                         Stream.of(overrides))
                 .forEach(each -> properties.add("distributed-supervisor." + each));
-        String web = "spring.main.web-application-type";
-        System.setProperty(web, "none"); // Spring Boot reads this before the properties of the cluster
-        try {
-            SupervisorCluster cluster = SupervisorCluster.builder()
-                    .nodes(nodes)
-                    .classes(Stage.class)
-                    .properties(properties.toArray(String[]::new))
-                    .start();
-            cluster.node(0)
-                    .applicationContext()
-                    .getBean(JdbcTemplate.class)
-                    .execute("create table if not exists program_mark (id bigint generated always as identity,"
-                            + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");
-            return cluster;
-        } finally {
-            System.clearProperty(web);
-        }
+        SupervisorCluster cluster = Clusters.start(Stage.class, nodes, properties);
+        cluster.node(0)
+                .applicationContext()
+                .getBean(JdbcTemplate.class)
+                .execute("create table if not exists program_mark (id bigint generated always as identity,"
+                        + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");
+        return cluster;
     }
 }

@@ -64,6 +64,8 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         STATE,
         SQL,
         SEND,
+        /** A message to the child itself, with a delay of a day. It adds a mark such as "3.1.late" to the state. */
+        DELAYED_SEND,
         REMINDER,
         ELEMENT,
         TERMINATION
@@ -83,7 +85,13 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
     enum Then {
         STAY,
         SLEEP,
-        MOVE
+        MOVE,
+        /** The delays of its messages end. */
+        WAIT_A_DAY,
+        /** It sleeps for longer than its {@code expireAfter}. */
+        EXPIRE,
+        /** An operator ends it. */
+        TERMINATE
     }
 
     static Step of(int id, Work work, Effect... effects) {

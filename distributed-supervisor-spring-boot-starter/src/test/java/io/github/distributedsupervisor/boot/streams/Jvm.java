@@ -1,11 +1,11 @@
 package io.github.distributedsupervisor.boot.streams;
 
 /** Starts the main method of a test in a process with 256 MB, which ends when they are used up. */
-final class Jvm {
+public final class Jvm {
 
     private Jvm() {}
 
-    static ProcessBuilder of(String classPath, Class<?> main, String argument) {
+    public static ProcessBuilder of(String classPath, Class<?> main, String argument) {
         return new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-Xmx256m",

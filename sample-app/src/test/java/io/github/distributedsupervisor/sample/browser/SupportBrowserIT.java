@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.shop.ShopApplication;
 import io.github.distributedsupervisor.shop.ShopApplication.Cart;
 import io.github.distributedsupervisor.shop.ShopApplication.Content;
@@ -208,6 +209,48 @@ class SupportBrowserIT {
                 assertThat(supervisor.entity("cart", "eve", Cart.class).items()).containsExactly("tea"));
         await().untilAsserted(() -> assertThat(browser.text("#backlog")).isEqualTo("1 is delayed."));
         assertThat(browser.text("#verdict")).doesNotContain("dead");
+    }
+
+    @Test
+    void pausesATypeAndPagesThroughItsFailedMessages() throws IOException {
+        ShopApplication.BROKEN.add("soap");
+        MessageOperations operations = supervisor.operations().messages();
+        open("");
+        browser.awaitText("#message-types", "cart: ");
+        actOnType("Pause", "is paused");
+        IntStream.range(0, 103)
+                .forEach(i ->
+                        supervisor.messages().to("cart", "c" + i, Cart.class).buy("soap", PAYMENT));
+        browser.awaitText("#message-types", "cart is paused: 103 are due");
+        assertThat(browser.text("#message-types")).contains("The oldest has been due for");
+
+        actOnType("Resume", "is resumed");
+        browser.awaitText("#message-types", "103 are dead letters");
+        browser.click("#failed-next");
+        await().until(() -> browser.run("return document.querySelectorAll('#failed-messages li').length")
+                        .asInt()
+                == 3);
+        assertSound("message-types", "#messages");
+        browser.click("#failed-previous");
+        browser.awaitText("#failed-messages li", "to cart:c0");
+
+        ShopApplication.BROKEN.clear();
+        actOnType("Repeat failed", "gets its failed messages again");
+        await().until(() ->
+                operations.backlog().due() == 0 && operations.failed(1).isEmpty());
+        ShopApplication.BROKEN.add("salt");
+        supervisor.messages().to("cart", "c102", Cart.class).buy("salt", PAYMENT);
+        await().until(() -> operations.backlog().deadLetters() == 1);
+        actOnType("Discard failed", "is rid of");
+        assertThat(operations.failed(1)).isEmpty();
+        assertThat(supervisor.entity("cart", "c102", Cart.class).items()).containsExactly("soap");
+    }
+
+    private static void actOnType(String action, String notice) {
+        browser.click("#message-types [aria-label='" + action + " messages to cart']");
+        browser.awaitText("#confirm-title", action + ": Type cart");
+        browser.click("#confirm-go");
+        browser.awaitText("#notice", notice);
     }
 
     private static void act(String action, String receiver) throws IOException {

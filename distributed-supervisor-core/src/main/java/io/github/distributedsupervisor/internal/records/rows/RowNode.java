@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Outcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link RowRecords} needs from the host and the coordinator of its node. Any thread; no method blocks. */
@@ -30,6 +32,9 @@ public interface RowNode {
 
     /** Stops the instance that has this record, and writes nothing for it. */
     void stopOutdated(ChildRecord own);
+
+    /** Writes the tombstone of a transactional child, and looks after its durable messages. */
+    CompletableFuture<Outcome> end(ChildRecord child, Supplier<CompletableFuture<Outcome>> tombstone);
 
     /** Whether the children that are awake take all the memory that they may have. */
     boolean isCrowded();

@@ -220,7 +220,15 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public CompletableFuture<Outcome> save(@Nullable ChildRecord expected, ChildRecord update) {
-        return ofHosts.save(Objects.requireNonNullElse(expected, update), update);
+        return write(expected, update, () -> ofHosts.save(Objects.requireNonNullElse(expected, update), update));
+    }
+
+    /** Each way to end a child passes here. */
+    private CompletableFuture<Outcome> write(
+            @Nullable ChildRecord before, ChildRecord after, Supplier<CompletableFuture<Outcome>> write) {
+        return !after.live() && before != null && before.live() && before.established() && before.transactional()
+                ? parts.node().end(before, write)
+                : write.get();
     }
 
     @Override
@@ -322,7 +330,7 @@ public class RowRecords extends RecordsInMap {
 
     @Override
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
-        CompletableFuture<Outcome> taken = takes.take(previous, created);
+        CompletableFuture<Outcome> taken = write(previous, created, () -> takes.take(previous, created));
         if (previous != null && previous.phase() == Phase.PASSIVE) {
             taken.whenCompleteAsync((outcome, unknown) -> sleeping.changed(1), Runnable::run);
         }

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.store.StoreProbe;
 import io.github.distributedsupervisor.internal.store.StoreReader;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.store.StoreWrites;
+import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Timer;

@@ -6,9 +6,12 @@ import io.github.distributedsupervisor.Quorum;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -58,7 +61,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxReceiptsSize Maximum size of what one child remembers of calls with a request key. Further such calls
  *     are refused until receipts expire. Open calls with @Once have the same limit for themselves.
  * @param streams Limits for streams.
- * @param messages Attempts to deliver a durable message.
+ * @param messages Delivery of durable messages.
  * @param web Responses of Spring MVC and WebFlux.
  * @param childThreads Maximum number of children of a node that handle messages at the same time. Has no effect with
  *     virtual threads.
@@ -181,27 +184,65 @@ public record SupervisorProperties(
     public record Streams(@DefaultValue("20000") int maxOpen) {}
 
     /**
-     * Attempts to deliver a durable message.
+     * Delivery of durable messages.
      *
      * @param maxAttempts Number of failed attempts after which a message is a dead letter.
      * @param initialDelay Delay before the second attempt. It doubles with each further one.
      * @param maxDelay Longest delay between two attempts.
+     * @param retryLaterLimit With the defaults v0.5, time for which a message that throws RetryLaterException is retried
+     *     before it is a dead letter.
+     * @param concurrency Maximum number of children of one type that handle messages on a node at the same time.
+     * @param types Settings that differ for the receivers of one type.
      */
     public record Messages(
             @DefaultValue("10") int maxAttempts,
             @DefaultValue("1s") Duration initialDelay,
-            @DefaultValue("5m") Duration maxDelay) {
+            @DefaultValue("5m") Duration maxDelay,
+            @DefaultValue("7d") Duration retryLaterLimit,
+            @DefaultValue("32") int concurrency,
+            @DefaultValue Map<String, MessageType> types) {
 
         public Messages {
-            if (maxAttempts < 1
-                    || initialDelay.isNegative()
-                    || maxDelay.compareTo(initialDelay) < 0
-                    || maxDelay.toDays() > 365) {
-                throw new IllegalArgumentException(
-                        "messages.max-attempts must be at least 1, and messages.max-delay must be from messages.initial-delay to one year");
-            }
+            policiesOf(
+                    new MessagePolicy(concurrency, maxAttempts, initialDelay, maxDelay, retryLaterLimit),
+                    types); // checks them
+        }
+
+        /** These settings as the core takes them. */
+        public MessagePolicies policies() {
+            return policiesOf(
+                    new MessagePolicy(concurrency, maxAttempts, initialDelay, maxDelay, retryLaterLimit), types);
+        }
+
+        private static MessagePolicies policiesOf(MessagePolicy usual, Map<String, MessageType> types) {
+            Map<String, MessagePolicy.Overrides> all = new TreeMap<>();
+            types.forEach((type, own) -> all.put(
+                    type,
+                    new MessagePolicy.Overrides(
+                            own.concurrency(),
+                            own.maxAttempts(),
+                            own.initialDelay(),
+                            own.maxDelay(),
+                            own.retryLaterLimit())));
+            return new MessagePolicies(usual, all);
         }
     }
+
+    /**
+     * Delivery of the durable messages to one type.
+     *
+     * @param concurrency Replaces messages.concurrency.
+     * @param maxAttempts Replaces messages.max-attempts.
+     * @param initialDelay Replaces messages.initial-delay.
+     * @param maxDelay Replaces messages.max-delay.
+     * @param retryLaterLimit Replaces messages.retry-later-limit.
+     */
+    public record MessageType(
+            @Nullable Integer concurrency,
+            @Nullable Integer maxAttempts,
+            @Nullable Duration initialDelay,
+            @Nullable Duration maxDelay,
+            @Nullable Duration retryLaterLimit) {}
 
     /**
      * Responses of Spring MVC and WebFlux.

@@ -56,7 +56,7 @@ public final class ClusterSchema {
         if (records == RecordPlace.DATABASE) {
             prepareRows(dataSource, tables, dialect.recordsScript(), create);
             if (create && dialect != Dialect.MYSQL) {
-                prepareMessages(dataSource, tables, dialect.messagesScript());
+                prepareMessages(dataSource, tables, dialect);
             }
         }
     }
@@ -86,14 +86,14 @@ public final class ClusterSchema {
     }
 
     /** An application that sends no durable message needs no table, so only its first send reports a missing one. */
-    private static void prepareMessages(DataSource dataSource, Tables tables, String script) {
-        DataAccessException why = require(
-                () -> whyFails(dataSource, "SELECT id FROM " + tables.message()),
-                true,
-                () -> run(
-                        script,
-                        dataSource,
-                        sql -> sql.replaceAll("supervised_message\\b", Matcher.quoteReplacement(tables.message()))));
+    private static void prepareMessages(DataSource dataSource, Tables tables, Dialect dialect) {
+        UnaryOperator<String> names =
+                sql -> sql.replaceAll("supervised_message\\b", Matcher.quoteReplacement(tables.message()));
+        DataAccessException why =
+                require(() -> whyFails(dataSource, "SELECT id FROM " + tables.message()), true, () -> {
+                    DataAccessException failure = run(dialect.messagesScript(), dataSource, names);
+                    return failure != null ? failure : run(dialect.moreMessagesScript(), dataSource, names);
+                });
         if (why != null) {
             LOGGER.info(
                     "The table '{}', which only durable messages need, cannot be created: {}",

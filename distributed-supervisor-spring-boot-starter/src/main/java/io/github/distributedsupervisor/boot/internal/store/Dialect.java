@@ -44,6 +44,11 @@ public enum Dialect {
         return script().replace("cluster-", "messages-");
     }
 
+    /** What has been added to that table since. Messages work without it. */
+    public String moreMessagesScript() {
+        return script().replace("cluster-", "messages-2-");
+    }
+
     /** The expression for the clock of the database. */
     String now() {
         return now;

@@ -1,34 +1,49 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
-import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.UncategorizedSQLException;
 
 /** The durable messages of one supervisor, in PostgreSQL or H2. */
 public final class JdbcMessageTable implements MessageTable {
 
+    private static final Logger LOGGER = LogText.logger(JdbcMessageTable.class);
+
     private static final int BATCH = 50;
     private static final int RELEASED_AT_ONCE = 1_000;
     private static final int DELETED_AT_ONCE = 5_000;
+    private static final long SLOW_LOOKUP_MILLIS = 250;
 
     /** A larger message is read alone. */
     private static final int SMALL_BYTES = 16_384;
 
     private static final String COLUMNS = "id, receiver, due_since, attempts, retry_at, failure, ";
-    private static final String INSERTED = " (cluster_name, supervisor_name, receiver, due_at, due_since, content)";
+    private static final String TYPE = "LEFT(receiver, GREATEST(POSITION(':' IN receiver) - 1, 0))";
+    private static final String RANK = "CASE retry_at WHEN " + MessageFailure.NEVER + " THEN 0 WHEN "
+            + MessageFailure.REFUSED + " THEN 2 ELSE 1 END";
+    private static final String DUE = Owner.WHERE + " AND due_at = 0";
+    private static final String FAILED = Owner.WHERE + " AND failure IS NOT NULL";
     private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
 
     /** An id can be used again after a restore. */
@@ -36,12 +51,18 @@ public final class JdbcMessageTable implements MessageTable {
 
     private final Statements statements;
     private final Tables tables;
-    private final TablePlace place;
+    private final MessageInserts inserts;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
-    private final MessageFailure.Retries retries;
+    private final MessagePolicies policies;
     private final Sender sender;
+    private final AtomicBoolean advisedIndex = new AtomicBoolean();
+
+    /** Has one row for each paused type, so that a pause needs no other table. No supervisor can have this name. */
+    private final Owner pauses;
+
+    private volatile boolean exists;
 
     /** The transaction of the thread that sends a message. */
     public interface Sender {
@@ -51,6 +72,9 @@ public final class JdbcMessageTable implements MessageTable {
         Connection connection(String receiver);
 
         void afterCommit(Runnable action);
+
+        /** See {@link MessageTable#insertInTransaction}. */
+        boolean insert(MessageInserts inserts, NewMessage message, Runnable committed);
     }
 
     public JdbcMessageTable(
@@ -58,15 +82,16 @@ public final class JdbcMessageTable implements MessageTable {
             Tables tables,
             TablePlace place,
             Owner owner,
-            MessageFailure.Retries retries,
+            MessagePolicies policies,
             Sender sender) {
         this.statements = statements;
         this.tables = tables;
-        this.place = place;
+        this.inserts = new MessageInserts(statements, tables, place, owner);
+        this.pauses = new Owner(owner.cluster(), "~paused " + owner.supervisor());
         this.table = tables.message();
         this.owner = owner;
         this.dialect = Objects.requireNonNull(statements.dialect());
-        this.retries = retries;
+        this.policies = policies;
         this.sender = sender;
     }
 
@@ -75,47 +100,15 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     @Override
-    public MessageFailure.Retries retries() {
-        return retries;
+    public MessagePolicies policies() {
+        return policies;
     }
 
     // ---- senders
 
     @Override
     public boolean insertInTransaction(NewMessage message, Runnable committed) {
-        Connection connection = sender.connection(message.receiver());
-        if (connection == null) {
-            return false;
-        }
-        try {
-            boolean sent =
-                    insertOn(connection, message) || (place.isReachedBy(connection) && insertOn(connection, message));
-            if (!sent) {
-                throw TablePlace.otherDatabase(nothingSent(message), null);
-            }
-        } catch (SQLException e) {
-            if (place.hasFailedElsewhere(e, place.message)) {
-                throw TablePlace.otherDatabase(nothingSent(message), e);
-            }
-            throw notSent(
-                    message,
-                    e,
-                    new UncategorizedSQLException("send a message to child '" + message.receiver() + "'", null, e));
-        }
-        sender.afterCommit(committed);
-        return true;
-    }
-
-    /** Inserts nothing in another database. The commit must be durable, because the receiver may act on another system. */
-    private boolean insertOn(Connection connection, NewMessage message) throws SQLException {
-        String sql = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ? WHERE " + place.condition()
-                + (dialect == Dialect.POSTGRESQL
-                        ? " AND concat(" + PostgresSettings.SYNCHRONOUS + ") IS NOT NULL"
-                        : "");
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statements.bind(statement, 1, List.of(valuesOf(message), place.database()));
-            return statement.executeUpdate() == 1;
-        }
+        return sender.insert(inserts, message, committed);
     }
 
     @Override
@@ -125,53 +118,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void insert(NewMessage message) {
-        try {
-            statements
-                    .once(Purpose.WRITE)
-                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
-        } catch (DataAccessException e) {
-            throw notSent(message, e.getCause(), e);
-        }
-    }
-
-    private static String nothingSent(NewMessage message) {
-        return "nothing was sent to child '" + message.receiver() + "'";
-    }
-
-    private List<?> valuesOf(NewMessage message) {
-        return List.of(
-                owner.key(),
-                message.receiver(),
-                message.delayed() ? message.dueSince() : 0L,
-                message.dueSince(),
-                message.content());
-    }
-
-    private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, DataAccessException otherwise) {
-        if (cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DUPLICATE_KEY) {
-            return new SupervisorException(
-                    nothingSent(message) + ", because the sequence of the table '" + table
-                            + "' is behind its rows, as after logical replication. Run ALTER TABLE " + table
-                            + " ALTER COLUMN id RESTART WITH n, where n is above the highest id",
-                    cause);
-        }
-        if (cause instanceof SQLException failure && RowInTransaction.lacksRights(failure)) {
-            return new SupervisorException(
-                    nothingSent(message) + ", because the table '" + table + "' may not be written. Grant INSERT"
-                            + " on it to the user, and to each role that a transaction sets",
-                    cause);
-        }
-        return isDenied(cause)
-                ? new SupervisorException(
-                        nothingSent(message) + ", because the table '" + table
-                                + "' is missing, or may not be written. Create it"
-                                + ClusterSchema.howToRun(dialect.messagesScript(), false),
-                        cause)
-                : otherwise;
-    }
-
-    private static boolean isDenied(@Nullable Throwable cause) {
-        return cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DENIED;
+        inserts.alone(message);
     }
 
     // ---- receivers
@@ -179,16 +126,14 @@ public final class JdbcMessageTable implements MessageTable {
     /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
     @Override
     public Batch next(String receiver) {
-        List<StoredMessage> read = statements
-                .of(Purpose.READ)
-                .query(
-                        "SELECT " + COLUMNS + BEGINNING + " FROM " + table + Owner.WHERE
-                                + " AND due_at = 0 AND receiver >= ? AND receiver <= ? ORDER BY receiver, id"
-                                + dialect.limit(BATCH),
-                        JdbcMessageTable::messageIn,
-                        owner.key(),
-                        receiver,
-                        receiver);
+        List<StoredMessage> read = beginnings(
+                DUE + " AND receiver >= ? AND receiver <= ? AND (SELECT MIN(receiver) FROM " + table + DUE
+                        + " AND receiver >= ? AND receiver <= ?) IS NULL ORDER BY receiver, id" + dialect.limit(BATCH),
+                owner.key(),
+                receiver,
+                receiver,
+                pauses.key(),
+                Collections.nCopies(2, MessageTable.typeOf(receiver)));
         List<StoredMessage> small = new ArrayList<>();
         int bytes = 0;
         for (StoredMessage message : read) {
@@ -204,6 +149,21 @@ public final class JdbcMessageTable implements MessageTable {
                     statements.of(Purpose.READ).query(sql, JdbcMessageTable::messageIn, keyOf(read.get(0))), true);
         }
         return new Batch(small, small.size() < read.size() || read.size() == BATCH);
+    }
+
+    @Override
+    public List<StoredMessage> failedOf(String receiver) {
+        return beginnings(DUE + " AND receiver = ? AND retry_at > 0" + dialect.limit(BATCH), owner.key(), receiver);
+    }
+
+    private List<StoredMessage> beginnings(String which, Object... values) {
+        return statements
+                .of(Purpose.READ)
+                .query("SELECT " + COLUMNS + BEGINNING + " FROM " + table + which, JdbcMessageTable::messageIn, values);
+    }
+
+    private Set<String> names(String sql, Object... values) {
+        return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), values));
     }
 
     private static StoredMessage messageIn(ResultSet row, int number) throws SQLException {
@@ -232,10 +192,7 @@ public final class JdbcMessageTable implements MessageTable {
                 .of(Purpose.WRITE)
                 .write(
                         "UPDATE " + table + " SET due_at = ?, attempts = ?, retry_at = ?, failure = ?" + THIS_ONE
-                                + (owned
-                                        ? " AND EXISTS (SELECT 1 FROM " + tables.child()
-                                                + " c WHERE c.cluster_name = ? AND c.supervisor_name = ? AND c.child_name = ? AND c.incarnation = ?)"
-                                        : ""),
+                                + (owned ? " AND " + hasChild("c.incarnation = ?") : ""),
                         failure.retryAt() == MessageFailure.REFUSED ? -1L : 0L,
                         failure.attempts(),
                         failure.retryAt(),
@@ -244,18 +201,80 @@ public final class JdbcMessageTable implements MessageTable {
                         owned ? List.of(owner.key(), message.receiver(), incarnation) : List.of());
     }
 
+    private String hasChild(String condition) {
+        return "EXISTS (SELECT 1 FROM " + tables.child()
+                + " c WHERE c.cluster_name = ? AND c.supervisor_name = ? AND c.child_name = ? AND " + condition + ")";
+    }
+
+    @Override
+    public boolean drop(StoredMessage message) {
+        String sql = "DELETE FROM " + table + THIS_ONE + " AND NOT " + hasChild("NOT c.removed");
+        return statements.of(Purpose.WRITE).write(sql, keyOf(message), owner.key(), message.receiver());
+    }
+
+    /** Format 11 has the id of the start behind its number and the key. */
+    @Override
+    public void deleteOwn(Map<UUID, String> ended) {
+        List<byte[]> starts = ended.keySet().stream()
+                .map(id -> ByteBuffer.allocate(16)
+                        .putLong(id.getMostSignificantBits())
+                        .putLong(id.getLeastSignificantBits())
+                        .array())
+                .toList();
+        statements
+                .of(Purpose.WRITE)
+                .count(
+                        "DELETE FROM " + table + Owner.WHERE
+                                + " AND receiver = ANY (?) AND (due_at > 0 OR (failure IS NOT NULL AND retry_at < 0))"
+                                + " AND SUBSTRING(content FROM 18 FOR 16) IN (?" + ", ?".repeat(starts.size() - 1)
+                                + ")",
+                        owner.key(),
+                        new Statements.ArrayOf("varchar", ended.values().toArray(String[]::new)),
+                        starts);
+    }
+
+    @Override
+    public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
+        if (!exists()) {
+            return Set.of();
+        }
+        String sql = "SELECT DISTINCT receiver FROM " + table + Owner.WHERE + " AND receiver = ANY (?) AND due_at ";
+        List<?> values = List.of(owner.key(), new Statements.ArrayOf("varchar", receivers.toArray(String[]::new)));
+        long began = System.nanoTime();
+        Set<String> found =
+                alsoDelayed ? names(sql + "= 0 UNION " + sql + "> 0", values, values) : names(sql + "= 0", values);
+        if (alsoDelayed && StoreConnections.millisSince(began) > SLOW_LOOKUP_MILLIS && !advisedIndex.getAndSet(true)) {
+            LOGGER.info(
+                    "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, create it{}",
+                    table,
+                    ClusterSchema.howToRun(dialect.moreMessagesScript(), true));
+        }
+        return found;
+    }
+
     // ---- sweeps
+
+    /** Leaves no error in the server's log. */
+    private boolean exists() {
+        if (!exists) {
+            String sql = dialect == Dialect.POSTGRESQL
+                    ? "SELECT 1 WHERE to_regclass(?) IS NOT NULL"
+                    : "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE UPPER(REPLACE(?, '\"', '')) IN (UPPER(TABLE_SCHEMA || '.' || TABLE_NAME),"
+                            + " CASE WHEN TABLE_SCHEMA = CURRENT_SCHEMA THEN UPPER(TABLE_NAME) END)";
+            exists = statements.of(Purpose.READ).exists(sql, table);
+        }
+        return exists;
+    }
 
     @Override
     public boolean hasAny() {
-        Statements.Runner reads = statements.of(Purpose.READ);
-        if (dialect == Dialect.POSTGRESQL && !reads.exists("SELECT 1 WHERE to_regclass(?) IS NOT NULL", table)) {
-            return false; // without an error in the server's log
-        }
+        String sql =
+                "SELECT 1 FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?)" + dialect.limit(1);
         try {
-            return reads.exists("SELECT 1 FROM " + table + Owner.WHERE + dialect.limit(1), owner.key());
+            return exists() && statements.of(Purpose.READ).exists(sql, owner.key(), pauses.supervisor());
         } catch (DataAccessException e) {
-            if (dialect == Dialect.H2 && isDenied(e.getCause())) {
+            exists = false;
+            if (MessageInserts.isDenied(e.getCause()) && !exists()) {
                 return false;
             }
             throw e;
@@ -263,16 +282,32 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     @Override
+    public boolean explain(String type, String cause) {
+        String some = "SELECT id FROM " + table + DUE + " AND failure IS NULL AND " + TYPE + " = ?"
+                + dialect.limit(RELEASED_AT_ONCE);
+        return updateBatch("failure = ? WHERE failure IS NULL", List.of(cause), some, List.of(owner.key(), type));
+    }
+
+    /** Returns whether the batch was full. H2 would run a subquery again for each row that it changes. */
+    private boolean updateBatch(String change, List<?> values, String ids, List<?> ofIds) {
+        String sql = "UPDATE " + table + " SET " + change + " AND id = ANY ";
+        Statements.Runner writes = statements.of(Purpose.WRITE);
+        if (dialect == Dialect.POSTGRESQL) {
+            return writes.count(sql + "(ARRAY(" + ids + " FOR UPDATE SKIP LOCKED))", values, ofIds) == RELEASED_AT_ONCE;
+        }
+        List<Long> found = statements.of(Purpose.READ).query(ids, (row, number) -> row.getLong(1), ofIds);
+        return !found.isEmpty() && writes.count(sql + "(?)", values, arrayOf(found)) == RELEASED_AT_ONCE;
+    }
+
+    private static Statements.ArrayOf arrayOf(Collection<Long> numbers) {
+        return new Statements.ArrayOf("bigint", numbers.toArray(Long[]::new));
+    }
+
+    @Override
     public boolean releaseDelayed(long now) {
         String due = "SELECT id FROM " + table + Owner.WHERE + " AND due_at > 0 AND due_at <= ? ORDER BY due_at"
                 + dialect.limit(RELEASED_AT_ONCE);
-        String which = dialect == Dialect.POSTGRESQL
-                ? "id = ANY (ARRAY(" + due + " FOR UPDATE SKIP LOCKED))"
-                : "id IN (" + due + ")";
-        return statements
-                        .of(Purpose.WRITE)
-                        .count("UPDATE " + table + " SET due_at = 0 WHERE due_at > 0 AND " + which, owner.key(), now)
-                == RELEASED_AT_ONCE;
+        return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
     }
 
     /** PostgreSQL skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
@@ -284,8 +319,7 @@ public final class JdbcMessageTable implements MessageTable {
         String sql = postgres
                 ? "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
                         + first.replace("#", "h.receiver") + ") n) SELECT * FROM h"
-                : "SELECT receiver, retry_at FROM " + table + " WHERE id IN (SELECT MIN(id)" + due
-                        + "? GROUP BY receiver) ORDER BY receiver";
+                : "SELECT DISTINCT ON (receiver) receiver, retry_at, id" + due + "? ORDER BY receiver, id";
         return statements
                 .of(Purpose.READ)
                 .query(
@@ -299,7 +333,27 @@ public final class JdbcMessageTable implements MessageTable {
     // ---- operators
 
     @Override
-    public MessageBacklog backlog(long now) {
+    public Set<String> pausedTypes() {
+        return exists() ? names("SELECT receiver FROM " + table + DUE, pauses.key()) : Set.of();
+    }
+
+    @Override
+    public void setPaused(String type, boolean paused) {
+        if (paused != pausedTypes().contains(type)) {
+            statements
+                    .of(Purpose.WRITE)
+                    .writeOrFail(
+                            paused
+                                    ? "INSERT INTO " + table + MessageInserts.INSERTED + " VALUES (?, ?, ?, 0, 0, ?)"
+                                    : "DELETE FROM " + table + DUE + " AND receiver = ?",
+                            pauses.key(),
+                            type,
+                            paused ? List.of(new byte[0]) : List.of());
+        }
+    }
+
+    @Override
+    public Map<String, MessageBacklog> backlog(long now) {
         String due = "due_at BETWEEN 0 AND " + now;
         String dead = "retry_at = " + MessageFailure.NEVER;
         return statements
@@ -308,39 +362,47 @@ public final class JdbcMessageTable implements MessageTable {
                         "SELECT COUNT(*) FILTER (WHERE " + due + " AND NOT " + dead
                                 + "), COUNT(*) FILTER (WHERE due_at > " + now
                                 + "), COUNT(*) FILTER (WHERE " + dead + "), COUNT(*) FILTER (WHERE due_at < 0),"
-                                + " COALESCE(MIN(due_since) FILTER (WHERE " + due + "), " + now + ") FROM " + table
-                                + Owner.WHERE,
-                        (row, number) -> new MessageBacklog(
-                                row.getLong(1),
-                                row.getLong(2),
-                                row.getLong(3),
-                                row.getLong(4),
-                                Duration.ofMillis(Math.max(0, now - row.getLong(5)))),
+                                + " COALESCE(MIN(due_since) FILTER (WHERE " + due + "), " + now + "), " + TYPE
+                                + " FROM " + table + Owner.WHERE + " GROUP BY " + TYPE,
+                        (row, number) -> Map.entry(
+                                row.getString(6),
+                                new MessageBacklog(
+                                        row.getLong(1),
+                                        row.getLong(2),
+                                        row.getLong(3),
+                                        row.getLong(4),
+                                        Duration.ofMillis(Math.max(0, now - row.getLong(5))))),
                         owner.key())
-                .get(0);
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override
-    public List<StoredMessage> failed(int limit) {
-        return statements
-                .of(Purpose.READ)
-                .query(
-                        "SELECT " + COLUMNS + BEGINNING + " FROM " + table + Owner.WHERE
-                                + " AND failure IS NOT NULL ORDER BY CASE retry_at WHEN " + MessageFailure.NEVER
-                                + " THEN 0 WHEN " + MessageFailure.REFUSED + " THEN 2 ELSE 1 END, id"
-                                + dialect.limit(limit),
-                        JdbcMessageTable::messageIn,
-                        owner.key());
+    public List<StoredMessage> failed(@Nullable String type, Position after, int limit) {
+        return beginnings(
+                FAILED + " AND (" + RANK + ", id) > (?, ?)" + (type == null ? "" : " AND " + TYPE + " = ?")
+                        + " ORDER BY " + RANK + ", id" + dialect.limit(limit),
+                owner.key(),
+                after.rank(),
+                after.id(),
+                type == null ? List.of() : type);
     }
 
     @Override
-    public boolean repeat(long id) {
-        return changeFailed("UPDATE " + table + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL", id);
+    public List<Long> failedIds(String type, boolean alsoNoted, long after, int limit) {
+        String sql = "SELECT id FROM " + table + FAILED + (alsoNoted ? "" : " AND retry_at <> 0") + " AND " + TYPE
+                + " = ? AND id > ? ORDER BY id" + dialect.limit(limit);
+        return statements.of(Purpose.READ).query(sql, (row, number) -> row.getLong(1), owner.key(), type, after);
     }
 
     @Override
-    public boolean discard(long id) {
-        return changeFailed("DELETE FROM " + table, id);
+    public int repeat(List<Long> ids) {
+        return changeFailed("UPDATE " + table + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL", ids);
+    }
+
+    @Override
+    public int discard(List<Long> ids) {
+        return changeFailed("DELETE FROM " + table, ids);
     }
 
     /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
@@ -358,9 +420,7 @@ public final class JdbcMessageTable implements MessageTable {
         return all > 0;
     }
 
-    private boolean changeFailed(String change, long id) {
-        return statements
-                .once(Purpose.WRITE)
-                .write(change + Owner.WHERE + " AND id = ? AND failure IS NOT NULL", owner.key(), id);
+    private int changeFailed(String change, List<Long> ids) {
+        return statements.once(Purpose.WRITE).change(change + FAILED + " AND id = ANY (?)", owner.key(), arrayOf(ids));
     }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +60,30 @@ public final class RowInTransaction implements TurnStatements {
     private final boolean postgres;
     private final String limits;
 
+    /** Null for a transaction without a method. */
+    private final @Nullable RowInTransaction withoutMethod;
+
     RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease) {
+        this(writes, place, lease, new RowInTransaction(writes, place, lease, null));
+    }
+
+    private RowInTransaction(
+            OwnedRowWrites writes, TablePlace place, Duration lease, @Nullable RowInTransaction withoutMethod) {
+        this.withoutMethod = withoutMethod;
         this.place = place;
         this.writes = writes;
         this.statements = writes.statements();
         this.postgres = statements.dialect() == Dialect.POSTGRESQL;
         this.limits = postgres ? LIMITS.replace("#", Long.toString(lease.toMillis())) + place.condition() + "; " : "";
+    }
+
+    @Override
+    public TurnStatements withoutMethod() {
+        return Objects.requireNonNullElse(withoutMethod, this);
+    }
+
+    private boolean hasMethod() {
+        return withoutMethod != null;
     }
 
     /** The driver of PostgreSQL would change the session, which a pooler then gives to somebody else. */
@@ -79,7 +98,7 @@ public final class RowInTransaction implements TurnStatements {
      */
     @Override
     public void begin(Connection connection, int idleSeconds) throws SQLException {
-        if (postgres) {
+        if (postgres && hasMethod()) {
             long millis = Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L);
             boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
             try (PreparedStatement statement = connection.prepareStatement("SET LOCAL " + MARK
@@ -140,7 +159,7 @@ public final class RowInTransaction implements TurnStatements {
                             all.stream().map(OwnedRowWrites.Update::values).toList()));
             statement.execute();
             ResultSet checks = statement.getResultSet();
-            if (!checks.next() || !checks.getBoolean(2)) {
+            if (!checks.next() || (hasMethod() && !checks.getBoolean(2))) {
                 throw new BrokenTransactionException(child.name());
             }
             if (!checks.getBoolean(3)) {

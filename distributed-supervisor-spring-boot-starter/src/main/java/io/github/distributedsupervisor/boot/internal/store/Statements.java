@@ -148,11 +148,16 @@ public final class Statements {
 
         /** Like {@link #write}, but a duplicate key is an error. */
         boolean writeOrFail(String sql, Object... values) {
+            return change(sql, values) > 0;
+        }
+
+        /** Like {@link #writeOrFail}, and returns the number of rows. */
+        int change(String sql, Object... values) {
             return run(sql, values, executed -> {
                 if (executed.getUpdateCount() > 0) {
                     forceToDisk(executed.getConnection());
                 }
-                return executed.getUpdateCount() > 0;
+                return executed.getUpdateCount();
             });
         }
 

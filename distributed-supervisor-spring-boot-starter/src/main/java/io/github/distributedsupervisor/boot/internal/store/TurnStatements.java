@@ -24,6 +24,11 @@ public interface TurnStatements {
         return null;
     }
 
+    /** For a transaction that runs no code of the application, and so needs no statement at its beginning. */
+    default TurnStatements withoutMethod() {
+        return this;
+    }
+
     default void begin(Connection connection, int idleSeconds) throws SQLException {}
 
     /**

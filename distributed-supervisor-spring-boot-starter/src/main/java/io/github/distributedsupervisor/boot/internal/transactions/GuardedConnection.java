@@ -37,9 +37,16 @@ final class GuardedConnection implements InvocationHandler {
     GuardedConnection(ConnectionHolder holder) {
         this.holder = holder;
         this.target = holder.getConnection();
+        put(holder, proxyOf(this));
+    }
+
+    static Connection proxyOf(InvocationHandler handler) {
         Class<?>[] types = {ConnectionProxy.class};
-        ReflectionUtils.invokeMethod(
-                SET_CONNECTION, holder, Proxy.newProxyInstance(ConnectionProxy.class.getClassLoader(), types, this));
+        return (Connection) Proxy.newProxyInstance(ConnectionProxy.class.getClassLoader(), types, handler);
+    }
+
+    static void put(ConnectionHolder holder, Connection connection) {
+        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, connection);
     }
 
     boolean wasRolledBack() {
@@ -49,7 +56,7 @@ final class GuardedConnection implements InvocationHandler {
     /** Gives the connection back to the transaction manager. */
     void release() {
         state = State.RELEASED;
-        ReflectionUtils.invokeMethod(SET_CONNECTION, holder, target);
+        put(holder, target);
     }
 
     @Override

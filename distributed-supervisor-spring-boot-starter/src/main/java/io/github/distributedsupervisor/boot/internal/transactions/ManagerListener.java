@@ -7,6 +7,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Tells the library when a transaction manager of the application has begun a transaction, or is about to commit one. */
@@ -30,7 +31,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     @Override
     public void beforeBegin(TransactionExecution transaction) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-            SendingTransaction.forgetLast();
+            Sends.forgetLast();
         }
     }
 
@@ -38,13 +39,31 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null && transaction.isNewTransaction()) {
             LatestReads.begun(manager, transaction);
+            if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
+                Sends.current().begunBy(manager);
+            }
+        }
+    }
+
+    /** A manager without synchronizations of its own must not act on those of a transaction around its own. */
+    private static boolean hasSynchronizations(TransactionExecution transaction) {
+        return transaction instanceof DefaultTransactionStatus status
+                && status.isNewTransaction()
+                && status.isNewSynchronization()
+                && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        if (hasSynchronizations(transaction)) {
+            Sends.current().endBuffering();
         }
     }
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
-            SendingTransaction.commitBegins(manager);
+            Sends.current().commitBegins(manager);
             TurnTransaction.commitBegins(transaction);
         }
     }

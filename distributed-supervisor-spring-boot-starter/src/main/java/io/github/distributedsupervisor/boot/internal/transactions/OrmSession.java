@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import java.sql.Connection;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a mapper that goes on working after Spring has told it to commit. */
@@ -20,4 +21,8 @@ interface OrmSession {
     boolean isInTransaction();
 
     void bypassCache();
+
+    /** Lets all further statements use another connection, until the result is run. Null when that is not possible now. */
+    @Nullable
+    Runnable replaceConnection(Connection other);
 }

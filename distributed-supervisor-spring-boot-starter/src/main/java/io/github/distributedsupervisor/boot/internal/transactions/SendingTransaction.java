@@ -1,30 +1,18 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.store.MessageInserts;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Finds Spring's transaction on the thread that sends a durable message. */
 public record SendingTransaction(TransactionManagers managers) implements JdbcMessageTable.Sender {
-
-    /** Spring calls a transaction active until its {@code afterCommit} callbacks have run, so its end must be watched. */
-    static void commitBegins(Object manager) {
-        Sends.current().session = OrmSession.of(manager);
-    }
-
-    /** Spring skips {@code afterCompletion} when a callback throws a checked exception, as Kotlin and Lombok can. */
-    static void forgetLast() {
-        TransactionSynchronizationManager.unbindResourceIfPossible(Sends.class);
-    }
 
     /** Whether this thread has a transaction of this data source. */
     static boolean isOpen(DataSource dataSource) {
@@ -34,6 +22,11 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
     @Override
     public @Nullable Connection connection(String receiver) {
+        ConnectionHolder holder = holderFor(receiver);
+        return holder == null ? null : holder.getConnection();
+    }
+
+    private @Nullable ConnectionHolder holderFor(String receiver) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()
                 || Sends.current().hasEnded()) {
@@ -51,7 +44,7 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
                     && resource.getValue() instanceof ConnectionHolder holder
                     && isInTransaction(dataSource, holder)
                     && managers.mayHaveTables(dataSource)) {
-                return holder.getConnection();
+                return holder;
             }
         }
         throw new IllegalStateException(
@@ -81,62 +74,15 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
     @Override
     public void afterCommit(Runnable action) {
-        Sends.current().afterCommit.add(action);
+        Sends.current().whenCommitted(action);
     }
 
-    /** The one synchronization for all sends of a transaction. It comes before those of the application. */
-    private static final class Sends implements TransactionSynchronization, PriorityOrdered {
-
-        private final List<Runnable> afterCommit = new ArrayList<>(0);
-        private boolean committed;
-
-        /** Null until the commit begins, and without Hibernate. */
-        private @Nullable OrmSession session;
-
-        static Sends current() {
-            if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends known) {
-                return known;
-            }
-            Sends sends = new Sends();
-            TransactionSynchronizationManager.registerSynchronization(sends);
-            sends.resume();
-            return sends;
+    @Override
+    public boolean insert(MessageInserts inserts, MessageTable.NewMessage message, Runnable committed) {
+        ConnectionHolder holder = holderFor(message.receiver());
+        if (holder != null) {
+            Sends.current().insert(holder, inserts, message, committed);
         }
-
-        boolean hasEnded() {
-            return committed || (session != null && !session.isInTransaction());
-        }
-
-        @Override
-        public int getOrder() {
-            return HIGHEST_PRECEDENCE;
-        }
-
-        @Override
-        public void suspend() {
-            forgetLast();
-        }
-
-        @Override
-        public void resume() {
-            forgetLast();
-            TransactionSynchronizationManager.bindResource(Sends.class, this);
-        }
-
-        @Override
-        public void afterCommit() {
-            if (!committed) {
-                committed = true;
-                afterCommit.forEach(Runnable::run);
-            }
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            suspend();
-            if (status == STATUS_COMMITTED) {
-                afterCommit(); // skipped when that of another synchronization has failed
-            }
-        }
+        return holder != null;
     }
 }

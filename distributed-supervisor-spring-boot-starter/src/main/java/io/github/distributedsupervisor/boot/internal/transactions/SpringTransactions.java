@@ -48,7 +48,7 @@ public record SpringTransactions(
                         : methods.find(type, method);
         return found == null
                 ? null
-                : new OfMethod(found, boundaryOf(found.definition(), child instanceof TransactionalJob));
+                : new OfMethod(found, boundaryOf(found.definition(), child instanceof TransactionalJob, rows));
     }
 
     @Override
@@ -63,10 +63,10 @@ public record SpringTransactions(
 
     @Override
     public Boundary afterMethod() {
-        return boundaryOf(methods.afterMethod(), false);
+        return boundaryOf(methods.afterMethod(), false, rows.withoutMethod());
     }
 
-    private Boundary boundaryOf(TransactionalMethods.Definition found, boolean ofJob) {
+    private Boundary boundaryOf(TransactionalMethods.Definition found, boolean ofJob, TurnStatements statements) {
         return new Boundary() {
             @Override
             public Permits permits() {
@@ -77,7 +77,7 @@ public record SpringTransactions(
             public Transaction begin(String name) {
                 long began = System.nanoTime();
                 try {
-                    return TurnTransaction.begin(name, found, ofJob, rows, methods.outside());
+                    return TurnTransaction.begin(name, found, ofJob, statements, methods.outside());
                 } finally {
                     found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
                 }

@@ -107,7 +107,7 @@ public final class TransactionManagers {
     }
 
     private Permits permitsOf(DataSource dataSource) {
-        return permits.computeIfAbsent(dataSource, any -> new Permits(Math.max(1, sizeOf(dataSource) / 2)));
+        return permits.computeIfAbsent(dataSource, any -> Permits.ofConnections(sizeOf(dataSource)));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {

@@ -103,8 +103,8 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         if (wasNotDelivered(failure) || failure instanceof StreamEndedException) {
             return tryAgain("The request could not be delivered. Try again.");
         }
-        if (failure instanceof RetryLaterException) {
-            return refusedForNow();
+        if (failure instanceof RetryLaterException later) {
+            return refusedForNow(later);
         }
         if (failure instanceof ChildCallTimeoutException || failure instanceof OutcomeUnknownException) {
             return with(HttpStatus.GATEWAY_TIMEOUT, "The request may or may not have been carried out.");
@@ -112,8 +112,12 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
         return with(HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed.");
     }
 
-    private static CallProblem refusedForNow() {
-        return tryAgain("The request cannot be carried out now. Try again.");
+    private static CallProblem refusedForNow(RetryLaterException later) {
+        CallProblem problem = tryAgain("The request cannot be carried out now. Try again.");
+        later.retryAfter()
+                .map(delay -> delay.plusSeconds(1).minusNanos(1).toSeconds())
+                .ifPresent(seconds -> problem.headers.set(HttpHeaders.RETRY_AFTER, seconds.toString()));
+        return problem;
     }
 
     private static CallProblem tryAgain(String detail) {
@@ -133,8 +137,8 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
 
     private static @Nullable CallProblem ofAnswer(ChildInvocationException answer) {
         Throwable copy = answer.getCause();
-        if (copy instanceof RetryLaterException) {
-            return refusedForNow();
+        if (copy instanceof RetryLaterException later) {
+            return refusedForNow(later);
         }
         if (copy instanceof ErrorResponse response) {
             return new CallProblem(response.getBody(), response.getHeaders());

@@ -1,9 +1,8 @@
 package io.github.distributedsupervisor.test.internal.database;
 
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.ChildStore;
-import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -14,7 +13,7 @@ public final class DatabaseAccess {
     private final MemoryDatabase database;
     private final int node;
     private final Supplier<Path> lockFolder;
-    private volatile MessageFailure.Retries retries = MemoryMessages.USUAL;
+    private volatile MessagePolicies policies = MessagePolicies.USUAL;
     private final Transactions withoutSql = new TransactionsWithoutSql();
     private volatile Supplier<Transactions> transactions = () -> withoutSql;
 
@@ -46,12 +45,12 @@ public final class DatabaseAccess {
     }
 
     /** Called before the supervisor is built. */
-    public void retriesMessages(MessageFailure.Retries ofApplication) {
-        retries = ofApplication;
+    public void deliversMessages(MessagePolicies ofApplication) {
+        policies = ofApplication;
     }
 
-    MessageFailure.Retries retries() {
-        return retries;
+    MessagePolicies policies() {
+        return policies;
     }
 
     Transactions transactions() {

@@ -59,7 +59,7 @@ record MemoryStore(
     }
 
     MemoryMessages table() {
-        return new MemoryMessages(() -> run(rows -> rows.messages), access::transactions, access.retries());
+        return new MemoryMessages(() -> run(rows -> rows.messages), access::transactions, access.policies());
     }
 
     @Override

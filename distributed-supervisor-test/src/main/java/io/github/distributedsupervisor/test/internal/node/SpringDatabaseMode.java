@@ -3,16 +3,17 @@ package io.github.distributedsupervisor.test.internal.node;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.internal.group.Group;
-import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
-import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -61,7 +62,7 @@ final class SpringDatabaseMode {
             Binder application = propertiesWithout(context.getEnvironment(), ownName);
             Long tolerance = toleranceMillis(setup, application);
             if (tolerance != null) {
-                setup.database().retriesMessages(retriesOf(application));
+                setup.database().deliversMessages(policiesOf(application));
                 builder.store(setup.database().storeOf(builder.name(), tolerance, rowsOwn(application)));
             }
             return null;
@@ -117,19 +118,13 @@ final class SpringDatabaseMode {
         }
     }
 
-    private static MessageFailure.Retries retriesOf(Binder application) {
-        String prefix = "distributed-supervisor.messages.";
-        MessageFailure.Retries usual = MemoryMessages.USUAL;
-        return new MessageFailure.Retries(
-                application.bind(prefix + "max-attempts", Integer.class).orElseGet(usual::attempts),
+    private static MessagePolicies policiesOf(Binder application) {
+        String prefix = "distributed-supervisor.messages";
+        return new MessagePolicies(
+                MessagePolicy.USUAL.with(application.bindOrCreate(prefix, MessagePolicy.Overrides.class)),
                 application
-                        .bind(prefix + "initial-delay", Duration.class)
-                        .map(Duration::toMillis)
-                        .orElseGet(usual::firstMillis),
-                application
-                        .bind(prefix + "max-delay", Duration.class)
-                        .map(Duration::toMillis)
-                        .orElseGet(usual::longestMillis));
+                        .bind(prefix + ".types", Bindable.mapOf(String.class, MessagePolicy.Overrides.class))
+                        .orElseGet(Map::of));
     }
 
     /** Null when neither the test nor the application wants the mode. */

@@ -1,12 +1,18 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of durable messages as one node sees it. A message is inserted when its transaction has committed.
@@ -14,12 +20,8 @@ import java.util.function.Supplier;
  * @param rows fails while the node cannot reach the database
  * @param application the transactions of the node
  */
-public record MemoryMessages(
-        Supplier<MessageRows> rows, Supplier<Transactions> application, MessageFailure.Retries retries)
+public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> application, MessagePolicies policies)
         implements MessageTable {
-
-    /** The defaults of the starter. */
-    public static final MessageFailure.Retries USUAL = new MessageFailure.Retries(10, 1_000, 300_000);
 
     private static final int BATCH = 50;
 
@@ -72,23 +74,71 @@ public record MemoryMessages(
     }
 
     @Override
-    public MessageBacklog backlog(long now) {
+    public Map<String, MessageBacklog> backlog(long now) {
         return rows.get().backlog(now);
     }
 
     @Override
-    public List<StoredMessage> failed(int limit) {
-        return rows.get().failed(limit);
+    public List<StoredMessage> failed(@Nullable String type, Position after, int limit) {
+        return rows.get().failed(type, after, limit);
     }
 
     @Override
-    public boolean repeat(long id) {
-        return rows.get().repeat(id);
+    public List<Long> failedIds(String type, boolean alsoNoted, long after, int limit) {
+        return failed(type, Position.FIRST, Integer.MAX_VALUE).stream()
+                .filter(row ->
+                        alsoNoted || Objects.requireNonNull(row.failure()).retryAt() != 0)
+                .map(StoredMessage::id)
+                .filter(id -> id > after)
+                .sorted()
+                .limit(limit)
+                .toList();
     }
 
     @Override
-    public boolean discard(long id) {
-        return rows.get().discard(id);
+    public List<StoredMessage> failedOf(String receiver) {
+        return rows.get().failedOf(receiver);
+    }
+
+    @Override
+    public int repeat(List<Long> ids) {
+        return (int) ids.stream().filter(rows.get()::repeat).count();
+    }
+
+    @Override
+    public int discard(List<Long> ids) {
+        return (int) ids.stream().filter(rows.get()::discard).count();
+    }
+
+    @Override
+    public boolean drop(StoredMessage message) {
+        return rows.get().delete(message.id());
+    }
+
+    @Override
+    public boolean explain(String type, String cause) {
+        rows.get().explain(type, cause);
+        return false;
+    }
+
+    @Override
+    public Set<String> withMessages(List<String> receivers, boolean alsoDelayed) {
+        return rows.get().withMessages(Set.copyOf(receivers), alsoDelayed);
+    }
+
+    @Override
+    public void deleteOwn(Map<UUID, String> ended) {
+        rows.get().deleteOwn(ended);
+    }
+
+    @Override
+    public Set<String> pausedTypes() {
+        return rows.get().pausedTypes();
+    }
+
+    @Override
+    public void setPaused(String type, boolean paused) {
+        rows.get().setPaused(type, paused);
     }
 
     @Override

@@ -1,27 +1,34 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.Head;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage.Status;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable messages of one supervisor, in memory. Safe for use by several threads. */
 public final class MessageRows {
 
-    private static final List<Status> LISTED = List.of(Status.DEAD_LETTER, Status.RETRYING, Status.REFUSED);
+    private static final Comparator<MessageTable.Position> LISTED =
+            Comparator.comparingInt(MessageTable.Position::rank).thenComparingLong(MessageTable.Position::id);
 
     private final Map<Long, StoredMessage> rows = new TreeMap<>();
     private final Set<Long> delayed = new HashSet<>();
+    private final Set<String> paused = new HashSet<>();
     private long lastId;
 
     synchronized void insert(NewMessage message) {
@@ -51,11 +58,55 @@ public final class MessageRows {
     }
 
     synchronized List<StoredMessage> next(String receiver, int limit) {
-        return due().filter(row -> row.receiver().equals(receiver)).limit(limit).toList();
+        return paused.contains(MessageTable.typeOf(receiver))
+                ? List.of()
+                : due().filter(row -> row.receiver().equals(receiver))
+                        .limit(limit)
+                        .toList();
     }
 
-    synchronized void delete(long id) {
-        rows.remove(id);
+    synchronized List<StoredMessage> failedOf(String receiver) {
+        return due().filter(row -> row.receiver().equals(receiver) && row.holdsBack(0))
+                .toList();
+    }
+
+    synchronized Set<String> withMessages(Set<String> receivers, boolean alsoDelayed) {
+        return rows.values().stream()
+                .filter(row -> isDue(row) || (alsoDelayed && delayed.contains(row.id())))
+                .map(StoredMessage::receiver)
+                .filter(receivers::contains)
+                .collect(Collectors.toSet());
+    }
+
+    synchronized void explain(String type, String cause) {
+        due().filter(row -> row.failure() == null && typeOf(row).equals(type))
+                .toList()
+                .forEach(row -> note(row.id(), new MessageFailure(0, 0, cause)));
+    }
+
+    private static String typeOf(StoredMessage row) {
+        return MessageTable.typeOf(row.receiver());
+    }
+
+    synchronized void deleteOwn(Map<UUID, String> ended) {
+        rows.values().removeIf(row -> MessageContent.isToItself(row) && ended.containsKey(MessageContent.onlyFor(row)));
+        delayed.retainAll(rows.keySet());
+    }
+
+    synchronized Set<String> pausedTypes() {
+        return Set.copyOf(paused);
+    }
+
+    synchronized void setPaused(String type, boolean pauses) {
+        if (pauses) {
+            paused.add(type);
+        } else {
+            paused.remove(type);
+        }
+    }
+
+    synchronized boolean delete(long id) {
+        return rows.remove(id) != null;
     }
 
     synchronized boolean fail(long id, MessageFailure failure) {
@@ -70,7 +121,7 @@ public final class MessageRows {
     }
 
     synchronized boolean hasAny() {
-        return !rows.isEmpty();
+        return !rows.isEmpty() || !paused.isEmpty();
     }
 
     synchronized void releaseDelayed(long now) {
@@ -86,22 +137,32 @@ public final class MessageRows {
         return heads.tailMap(after, false).values().stream().limit(limit).toList();
     }
 
-    synchronized MessageBacklog backlog(long now) {
+    synchronized Map<String, MessageBacklog> backlog(long now) {
         releaseDelayed(now);
-        long dead = due().filter(row -> has(row, Status.DEAD_LETTER)).count();
-        long oldest = due().mapToLong(StoredMessage::dueSince).min().orElse(now);
-        long due = due().count();
+        return rows.values().stream()
+                .collect(Collectors.groupingBy(
+                        MessageRows::typeOf,
+                        Collectors.collectingAndThen(Collectors.toList(), all -> backlogOf(all, now))));
+    }
+
+    private MessageBacklog backlogOf(List<StoredMessage> all, long now) {
+        long dead = all.stream().filter(row -> has(row, Status.DEAD_LETTER)).count();
+        long refused = all.stream().filter(row -> has(row, Status.REFUSED)).count();
+        List<StoredMessage> due = all.stream().filter(this::isDue).toList();
+        long oldest = due.stream().mapToLong(StoredMessage::dueSince).min().orElse(now);
         return new MessageBacklog(
-                due - dead,
-                delayed.size(),
+                due.size() - dead,
+                all.size() - due.size() - refused,
                 dead,
-                rows.size() - due - delayed.size(),
+                refused,
                 Duration.ofMillis(Math.max(0, now - oldest)));
     }
 
-    synchronized List<StoredMessage> failed(int limit) {
-        return LISTED.stream()
-                .flatMap(status -> rows.values().stream().filter(row -> has(row, status)))
+    synchronized List<StoredMessage> failed(@Nullable String type, MessageTable.Position after, int limit) {
+        return rows.values().stream()
+                .filter(row -> row.failure() != null && (type == null || type.equals(typeOf(row))))
+                .filter(row -> LISTED.compare(MessageTable.Position.of(row), after) > 0)
+                .sorted(Comparator.comparing(MessageTable.Position::of, LISTED))
                 .limit(limit)
                 .toList();
     }

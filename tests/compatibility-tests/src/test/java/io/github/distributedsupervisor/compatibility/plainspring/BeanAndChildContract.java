@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +182,11 @@ abstract class BeanAndChildContract {
         }
     }
 
+    /** How many further messages the method sends at its beginning. */
+    int sendsAtFirst() {
+        return 0;
+    }
+
     private boolean hasJpa() {
         return manager.equals(Office.JPA);
     }
@@ -194,6 +200,7 @@ abstract class BeanAndChildContract {
             office.send(script, point);
         };
         script.method = () -> {
+            IntStream.range(0, sendsAtFirst()).forEach(i -> script.everywhere.accept(Point.END_OF_METHOD));
             Script.reach(
                     Point.METHOD,
                     TransactionAspectSupport.currentTransactionStatus().isNewTransaction());

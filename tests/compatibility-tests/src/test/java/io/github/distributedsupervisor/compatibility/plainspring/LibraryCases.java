@@ -55,7 +55,7 @@ abstract class LibraryCases {
 
         assertThat(office.awaitMessage(script, FailedMessage.Status.DEAD_LETTER).cause())
                 .contains("not our principal");
-        assertThat(script.runs).hasSize(3);
+        assertThat(script.runs).hasSize(4);
     }
 
     @Test

@@ -48,7 +48,7 @@ final class Office implements AutoCloseable {
                         "distributed-supervisor.defaults=v0.5",
                         "distributed-supervisor.propagate=tenant",
                         "distributed-supervisor.sweep-interval=200ms",
-                        "distributed-supervisor.messages.max-attempts=3",
+                        "distributed-supervisor.messages.max-attempts=4",
                         "distributed-supervisor.messages.initial-delay=300ms",
                         "distributed-supervisor.store.initialize-schema=always",
                         "distributed-supervisor.cluster.type=database",
@@ -109,11 +109,11 @@ final class Office implements AutoCloseable {
         assertThat(child(script).count()).as("the state").isEqualTo(runs);
     }
 
-    /** Waits for four runs. A busy machine only makes the pauses longer, and the clock of a node may differ a little. */
+    /** Waits for four runs. Jitter takes up to a quarter off. A busy machine only makes the pauses longer, and the clock of a node may differ a little. */
     void assertGrowingPauses(Script script) {
         await().until(() -> script.runs.size() >= 4);
         for (int i = 0; i < 3; i++) {
-            assertThat(script.runs.get(i + 1) - script.runs.get(i)).isGreaterThan(280L << i);
+            assertThat(script.runs.get(i + 1) - script.runs.get(i)).isGreaterThan(210L << i);
         }
     }
 

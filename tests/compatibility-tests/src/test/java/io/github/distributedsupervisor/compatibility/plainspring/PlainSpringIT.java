@@ -37,6 +37,25 @@ class PlainSpringIT {
     }
 
     @Nested
+    class WithBufferedSends extends BeanAndChildContract {
+        WithBufferedSends() {
+            super(running, Office.JPA);
+        }
+
+        @Override
+        int sendsAtFirst() {
+            return 9;
+        }
+    }
+
+    @Nested
+    class WithManySends extends ManySendsCases {
+        WithManySends() {
+            super(running);
+        }
+    }
+
+    @Nested
     class WithAdvice extends AdviceCases {
         WithAdvice() {
             super(running);

@@ -1,6 +1,5 @@
-package io.github.distributedsupervisor.internal.records.rows;
+package io.github.distributedsupervisor.internal.support;
 
-import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets the requests that arrive during a call share the next one. Any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // each request has a future of its own
-final class Batches<Q, A> {
+public final class Batches<Q, A> {
 
     /** The weight of a full batch. */
-    static final int FULL = 768 * 1024;
+    public static final int FULL = 768 * 1024;
 
     /** After this time, requests do not gather behind a call any longer. */
     private static final long SLOW_MILLIS = 50;
@@ -35,13 +34,13 @@ final class Batches<Q, A> {
     private record Request<Q, A>(Q question, int weight, CompletableFuture<A> answer) {}
 
     /** The call must not block, and must end in time. */
-    Batches(Timer timer, ToIntFunction<Q> weight, Function<List<Q>, CompletableFuture<List<A>>> call) {
+    public Batches(Timer timer, ToIntFunction<Q> weight, Function<List<Q>, CompletableFuture<List<A>>> call) {
         this.timer = timer;
         this.weight = weight;
         this.call = call;
     }
 
-    CompletableFuture<A> add(Q question) {
+    public CompletableFuture<A> add(Q question) {
         CompletableFuture<A> answer = timer.limit(new CompletableFuture<>(), LONGEST_MILLIS);
         synchronized (this) {
             waiting.add(new Request<>(question, Math.min(FULL, weight.applyAsInt(question)), answer));

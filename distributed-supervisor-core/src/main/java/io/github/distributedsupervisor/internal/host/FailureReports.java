@@ -1,0 +1,62 @@
+package io.github.distributedsupervisor.internal.host;
+
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.GroupedWarnings;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells the log and the listeners of failed durable messages. Any thread. */
+public final class FailureReports {
+
+    /** Ids, addresses and other quoted or numbered details, in which equal failures differ. */
+    private static final Pattern DETAILS = Pattern.compile("'[^']*'|(?<=Exception|Error):.*", Pattern.DOTALL);
+
+    private final GroupedWarnings warnings;
+    private final EventDispatcher events;
+
+    FailureReports(Time time, EventDispatcher events) {
+        this.warnings = new GroupedWarnings(LogText.logger(ChildHost.class), time);
+        this.events = events;
+    }
+
+    public void failed(FailedMessage message) {
+        String next = switch (message.status()) {
+            case RETRYING -> "is going to be retried: ";
+            case DEAD_LETTER -> "is a dead letter until an operator retries or discards it: ";
+            case REFUSED -> "is refused and set aside: ";
+        };
+        String cause = DETAILS.matcher(RetryRules.withoutCount(message.cause())).replaceAll("");
+        warnings.warn(
+                List.of(MessageTable.typeOf(message.receiver()), message.method(), message.status(), cause),
+                "message " + message.id() + " to child '" + message.receiver() + "', for " + message.method() + ", "
+                        + next + message.cause(),
+                null);
+        if (message.status() != FailedMessage.Status.RETRYING) {
+            events.dispatch(listener -> listener.messageSetAside(message));
+        }
+    }
+
+    /** Logs one stack trace for each place that throws. Runs user code. */
+    public void crashed(String receiver, String what, Throwable thrown) {
+        List<StackTraceElement> place =
+                Stream.of(thrown.getStackTrace()).limit(1).toList();
+        warnings.warn(
+                List.of(MessageTable.typeOf(receiver), thrown.getClass(), place),
+                "child '" + receiver + "' " + what,
+                thrown);
+    }
+
+    void summarize() {
+        warnings.summarize();
+    }
+
+    void summarizeNow() {
+        warnings.summarizeNow();
+    }
+}

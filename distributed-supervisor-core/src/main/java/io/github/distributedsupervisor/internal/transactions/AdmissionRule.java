@@ -1,0 +1,112 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares a number of places among groups of work, such as the messages of each type. Each group has a limit. A free place goes to the
+ * group that holds the fewest, and equal groups take turns. A group that holds none may use a reserve, so slow work of others
+ * never keeps it out. It has no clock and no threads.
+ */
+public final class AdmissionRule<T> {
+
+    /**
+     * @param shared how many places all groups may hold together
+     * @param ofGroup how many one group may hold
+     * @param reserve how many more than the shared ones may be held when a group has got its first
+     */
+    public record Limits(int shared, ToIntFunction<String> ofGroup, ToIntFunction<String> reserve) {}
+
+    private final Limits limits;
+
+    /** The group that was admitted last comes last. */
+    private final Map<String, Group> groups = new LinkedHashMap<>();
+
+    private int held;
+
+    private final class Group {
+        final String name;
+        final int limit;
+        final Set<T> waiting = new LinkedHashSet<>();
+        final Set<T> admitted = new HashSet<>();
+
+        Group(String name) {
+            this.name = name;
+            this.limit = limits.ofGroup().applyAsInt(name);
+        }
+
+        boolean hasRoom() {
+            int reserve = admitted.isEmpty() ? limits.reserve().applyAsInt(name) : 0;
+            return admitted.size() < limit && held - reserve < limits.shared();
+        }
+
+        T admitNext() {
+            T next = waiting.iterator().next();
+            waiting.remove(next);
+            admitted.add(next);
+            held++;
+            groups.remove(name);
+            groups.put(name, this);
+            return next;
+        }
+    }
+
+    public AdmissionRule(Limits limits) {
+        this.limits = limits;
+    }
+
+    /** Returns whether the work has got a place. Otherwise it waits. */
+    public boolean add(String name, T work) {
+        Group group = groups.computeIfAbsent(name, Group::new);
+        group.waiting.add(work);
+        return group.hasRoom() && group.admitNext().equals(work);
+    }
+
+    /** Ends the wait of some work, or frees its place. Returns the work that is admitted in its stead. */
+    public List<T> remove(String name, T work) {
+        Group group = groups.get(name);
+        if (group == null) {
+            return List.of();
+        }
+        group.waiting.remove(work);
+        held -= group.admitted.remove(work) ? 1 : 0;
+        if (group.waiting.isEmpty() && group.admitted.isEmpty()) {
+            groups.remove(name);
+        }
+        List<T> admitted = new ArrayList<>(1);
+        for (Group next = nextGroup(); next != null; next = nextGroup()) {
+            admitted.add(next.admitNext());
+        }
+        return admitted;
+    }
+
+    private @Nullable Group nextGroup() {
+        Group next = null;
+        for (Group each : groups.values()) {
+            if (!each.waiting.isEmpty()
+                    && each.hasRoom()
+                    && (next == null || each.admitted.size() < next.admitted.size())) {
+                next = each;
+            }
+        }
+        return next;
+    }
+
+    public int waiting(String name) {
+        Group group = groups.get(name);
+        return group == null ? 0 : group.waiting.size();
+    }
+
+    public boolean hasRoom(String name) {
+        return Objects.requireNonNullElseGet(groups.get(name), () -> new Group(name))
+                .hasRoom();
+    }
+}

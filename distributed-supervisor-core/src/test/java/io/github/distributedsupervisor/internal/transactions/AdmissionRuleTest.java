@@ -1,0 +1,71 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AdmissionRuleTest {
+
+    private static final Map<String, Integer> LIMITS = Map.of("a", 1, "b", 3, "c", 9, "d", 9);
+
+    @Test
+    void equalGroupsTakeTurns() {
+        AdmissionRule<String> rule = new AdmissionRule<>(new AdmissionRule.Limits(1, group -> 1, group -> 0));
+        Stream.of("a1", "a2", "a3", "a4", "b1", "b2", "c1").forEach(work -> rule.add(work.substring(0, 1), work));
+
+        List<String> order = new ArrayList<>(List.of("a1"));
+        for (int i = 0; i < order.size(); i++) {
+            order.addAll(rule.remove(order.get(i).substring(0, 1), order.get(i)));
+        }
+
+        assertThat(order).containsExactly("a1", "a2", "b1", "c1", "a3", "b2", "a4");
+    }
+
+    @Test
+    void noLimitIsExceededAndNothingWaitsBesideAFreePlace() {
+        SplittableRandom random = new SplittableRandom(1);
+        AdmissionRule<String> rule = new AdmissionRule<>(new AdmissionRule.Limits(6, LIMITS::get, group -> 2));
+        List<String> all = new ArrayList<>();
+        Set<String> admitted = new HashSet<>();
+        for (int step = 0; step < 5_000; step++) {
+            if (random.nextInt(20) >= all.size()) {
+                String group = Character.toString('a' + random.nextInt(LIMITS.size()));
+                all.add(group + step);
+                if (rule.add(group, group + step)) {
+                    admitted.add(group + step);
+                }
+            } else {
+                String work = all.remove(random.nextInt(all.size()));
+                admitted.remove(work);
+                admitted.addAll(rule.remove(work.substring(0, 1), work));
+            }
+            assertThat(admitted).hasSizeLessThanOrEqualTo(8).isSubsetOf(all);
+            LIMITS.forEach((group, limit) -> {
+                long held =
+                        admitted.stream().filter(work -> work.startsWith(group)).count();
+                assertThat(held).isLessThanOrEqualTo(limit);
+                assertThat(rule.waiting(group) == 0 || held == limit || admitted.size() >= (held == 0 ? 8 : 6))
+                        .isTrue();
+            });
+        }
+    }
+
+    @Test
+    void slowTypesLeaveAConnectionForCalls() {
+        Permits permits = Permits.ofConnections(10);
+
+        assertThat(IntStream.range(0, 50)
+                        .filter(i ->
+                                permits.permit("type" + i / 10, granted -> {}).acquire()))
+                .hasSize(6);
+        assertThat(permits.permit(Permits.CALLS, granted -> {}).acquire()).isTrue();
+    }
+}

@@ -1,0 +1,96 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.Defaults;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RetryRulesTest {
+
+    private static RetryRules rules(long id, MessageFailure last, Defaults defaults) {
+        return new RetryRules(
+                new StoredMessage(id, "mail:a", 0, new byte[0], last),
+                MessagePolicy.USUAL,
+                defaults,
+                last == null ? 0 : last.retryAt());
+    }
+
+    private static RetryRules after(MessageFailure last) {
+        return rules(1, last, Defaults.V0_5);
+    }
+
+    /** The retries until the dead letter, or the first 5,000. */
+    private static List<MessageFailure> retries(Defaults defaults, Function<RetryRules, MessageFailure> attempt) {
+        return Stream.iterate(
+                        attempt.apply(rules(1, null, defaults)),
+                        each -> each.retryAt() != MessageFailure.NEVER,
+                        last -> attempt.apply(rules(1, last, defaults)))
+                .limit(5_000)
+                .toList();
+    }
+
+    @Test
+    void anOutageIsRetriedForAWeekAndLeavesAllAttempts() {
+        List<MessageFailure> all = retries(Defaults.V0_5, rules -> rules.retryLater("down", null));
+
+        MessageFailure last = all.get(all.size() - 1);
+        assertThat(Duration.ofMillis(last.retryAt()).toHours()).isEqualTo(7 * 24);
+        assertThat(after(last).crashed("a bug").attempts()).isOne();
+        assertThat(retries(Defaults.V0_4, rules -> rules.retryLater("down", null)))
+                .hasSize(9);
+    }
+
+    @Test
+    void transientFailuresHaveGrowingPausesAndALimitOnlyWithTheNewDefaults() {
+        List<MessageFailure> endless = retries(Defaults.V0_4, rules -> rules.failedTransiently("timeout", false));
+
+        assertThat(endless)
+                .hasSize(5_000)
+                .filteredOn(each -> each.retryAt() < 30_000)
+                .hasSizeBetween(4, 5);
+        assertThat(retries(Defaults.V0_5, rules -> rules.failedTransiently("timeout", false)))
+                .hasSize(9);
+        assertThat(retries(Defaults.V0_5, rules -> rules.notBegun("no connection")))
+                .hasSize(5_000);
+    }
+
+    @Test
+    void messagesThatFailTogetherReturnApart() {
+        assertThat(LongStream.range(0, 100)
+                        .map(id ->
+                                rules(id, null, Defaults.V0_5).crashed("a bug").retryAt())
+                        .distinct())
+                .hasSizeGreaterThan(50)
+                .allMatch(delay -> delay >= 750 && delay <= 1_000);
+    }
+
+    @Test
+    void onlyALostHostOrAFatalErrorCountsAgainstAMessage() {
+        MessageFailure begun = after(null).beforeAttempt(after(null).losses(true));
+
+        assertThat(after(null).losses(false)).isZero();
+        assertThat(after(begun).losses(false)).as("after an orderly stop").isOne();
+        assertThat(after(after(begun).untried("no node")).losses(true)).isEqualTo(2);
+        assertThat(after(after(begun).crashed("it has survived")).losses(false)).isZero();
+        assertThat(retries(Defaults.V0_4, rules -> rules.failedFatally(rules.losses(false), "no memory")))
+                .hasSize(2);
+    }
+
+    @Test
+    void aTypeOverridesOnlyWhatItNamesAndAMistakeNamesItsProperty() {
+        MessagePolicy.Overrides slow = new MessagePolicy.Overrides(null, null, Duration.ofHours(1), null, null);
+
+        assertThat(new MessagePolicies(MessagePolicy.USUAL, Map.of("textmessage", slow)).of("text-message"))
+                .isEqualTo(new MessagePolicy(32, 10, Duration.ofHours(1), Duration.ofHours(1), Duration.ofDays(7)));
+        assertThatThrownBy(() -> new MessagePolicies(
+                        MessagePolicy.USUAL, Map.of("mail", new MessagePolicy.Overrides(0, null, null, null, null))))
+                .hasMessage("messages.types.mail.concurrency must be at least 1");
+    }
+}
