@@ -118,7 +118,7 @@ public final class MessageBenchmark {
         return TRANSFERS * 1e9 / (System.nanoTime() - begin);
     }
 
-    private static CompletableFuture<?> inThreads(int count, Runnable work) {
+    static CompletableFuture<?> inThreads(int count, Runnable work) {
         return CompletableFuture.allOf(IntStream.range(0, count)
                 .mapToObj(i -> CompletableFuture.runAsync(work, task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new));
