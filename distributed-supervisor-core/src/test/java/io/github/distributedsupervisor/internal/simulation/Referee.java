@@ -345,8 +345,8 @@ final class Referee {
         }
         ChildRecord record = recordOf(Account.NAME, cluster);
         String message = simulation.messages == null ? null : simulation.messages.work();
-        if (message != null && !messagesMayWait(record, cluster)) {
-            return message;
+        if (message != null) {
+            return messagesMayWait(record, cluster) ? null : message; // while it waits, the account does not expire
         }
         ChildRecord row = simulation.database == null ? null : simulation.database.recordOf(Account.NAME);
         if (record == null
