@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Claims children that nobody runs: writes this node into their records, then starts them. Control thread only. */
 public final class Claims {
 
+    /** So a short {@code expireAfter} does not cause a write at each sweep. */
+    private static final int SWEEPS_KEPT = 15;
+
     private final NodeContext context;
     private final NodeDirectory directory;
     private final ChildTypes types;
@@ -143,10 +146,12 @@ public final class Claims {
             removeNow(record);
             return;
         }
+        long least = SWEEPS_KEPT * context.settings().sweepInterval().toMillis();
+        long idleFrom = context.time().epochMillis() + Math.max(0, least - record.spec().notes().expireMillis());
         Consumer<NodeReply> nobody = reply -> {};
         records.read(record.name(), nobody, whole -> {
             if (whole != null && ChildRecord.same(whole, record)) {
-                records.write(whole, whole.passive(null, 0, context.time().epochMillis()), nobody);
+                records.write(whole, whole.passive(null, 0, idleFrom), nobody);
             }
         });
     }
