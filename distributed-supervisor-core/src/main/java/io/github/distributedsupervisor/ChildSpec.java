@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -99,11 +101,10 @@ public final class ChildSpec {
      * The type of a class of children.
      *
      * @param type the class
-     * @return the type given by {@link SupervisedChild}, or else the name of the class
+     * @return the type given by {@link SupervisedEntity} or {@link SupervisedChild}, or else the name of the class
      */
     public static String typeOf(Class<?> type) {
-        SupervisedChild annotation = type.getAnnotation(SupervisedChild.class);
-        return annotation == null || annotation.value().isBlank() ? type.getName() : annotation.value();
+        return ChildClass.of(type).declared().type();
     }
 
     /**

@@ -342,6 +342,20 @@ public interface DistributedSupervisor extends AutoCloseable {
     }
 
     /**
+     * Like {@link #entity(String, String, Class)}, for the one type of this node whose class has the interface.
+     *
+     * @param api an interface of the child
+     * @param id the id of the child
+     * @param <T> the interface
+     * @return the proxy
+     * @throws IllegalArgumentException if no type has the interface, or several have
+     * @since 0.5.0
+     */
+    default <T> T entity(Class<T> api, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
+    }
+
+    /**
      * Sends messages that commit with a transaction, and take effect once.
      *
      * @return the sender
@@ -351,7 +365,7 @@ public interface DistributedSupervisor extends AutoCloseable {
     }
 
     /**
-     * Like {@link #entity}, but calls only an {@linkplain ChildRef#existing existing} child.
+     * Like {@link #entity(String, String, Class)}, but calls only an {@linkplain ChildRef#existing existing} child.
      *
      * @param type the type of the child
      * @param id any text that {@link EntityName#of} takes
@@ -361,6 +375,20 @@ public interface DistributedSupervisor extends AutoCloseable {
      */
     default <T> T existingEntity(String type, String id, Class<T> api) {
         return ref(EntityName.of(type, id)).existing().as(api);
+    }
+
+    /**
+     * Like {@link #existingEntity(String, String, Class)}, for the one type of this node whose class has the interface.
+     *
+     * @param api an interface of the child
+     * @param id the id of the child
+     * @param <T> the interface
+     * @return the proxy
+     * @throws IllegalArgumentException if no type has the interface, or several have
+     * @since 0.5.0
+     */
+    default <T> T existingEntity(Class<T> api, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
     }
 
     /**

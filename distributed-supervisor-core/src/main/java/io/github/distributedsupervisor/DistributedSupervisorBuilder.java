@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
@@ -118,8 +120,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
      */
     public DistributedSupervisorBuilder childType(Class<? extends Child> type) {
         messagePackages.add(type.getPackageName());
-        SupervisedChild annotation = type.getAnnotation(SupervisedChild.class);
-        if (annotation != null && annotation.onDemand()) {
+        if (ChildClass.of(type).declared().onDemand()) {
             onDemand(ChildSpec.of(type));
         }
         return childType(ChildSpec.typeOf(type), new ReflectiveChildFactory(type));

@@ -46,6 +46,34 @@ public interface DurableMessages {
     }
 
     /**
+     * Like {@link #to(String, String, Class)}, for the one type of this node whose class has the interface.
+     *
+     * @param api an interface of the child
+     * @param id the id of the child
+     * @param <T> the interface
+     * @return the proxy
+     * @throws IllegalArgumentException if no type has the interface, or several have
+     * @since 0.5.0
+     */
+    default <T> T to(Class<T> api, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
+    }
+
+    /**
+     * Like {@link #toExisting(String, String, Class)}, for the one type of this node whose class has the interface.
+     *
+     * @param api an interface of the child
+     * @param id the id of the child
+     * @param <T> the interface
+     * @return the proxy
+     * @throws IllegalArgumentException if no type has the interface, or several have
+     * @since 0.5.0
+     */
+    default <T> T toExisting(Class<T> api, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot find a type by its interface");
+    }
+
+    /**
      * Lets messages wait. They arrive up to a sweep late, and in no order with other messages.
      *
      * @param delay the time from the send on; not negative

@@ -26,4 +26,11 @@ public interface ChildTransaction {
      * @param failure what the call is about to throw
      */
     default void failedAfterCommit(Throwable failure) {}
+
+    /**
+     * The method has thrown an exception after which its transaction has committed, as it does after a checked one.
+     *
+     * @param failure the exception
+     */
+    default void committedDespite(Throwable failure) {}
 }

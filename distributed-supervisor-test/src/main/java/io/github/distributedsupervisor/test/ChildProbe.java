@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
@@ -33,11 +35,12 @@ public final class ChildProbe<C extends Child> {
     private final Class<C> type;
     private final ChildFactory factory;
     private ChildSpec spec;
-    private Defaults defaults = Defaults.V0_2;
+    private Defaults defaults;
     private @Nullable ProbedLife life;
 
     private ChildProbe(Class<C> type, ChildFactory factory) {
         this.type = type;
+ this.defaults = ChildClass.of(type).entity() ? Defaults.V0_5 : Defaults.V0_2;
         this.factory = factory;
         this.spec = ChildSpec.of(type).name("probe");
     }
@@ -83,7 +86,7 @@ public final class ChildProbe<C extends Child> {
     /**
      * Chooses the defaults of your application, which decide what a crash takes back. Call this before {@link #start}.
      *
-     * @param version by default {@link Defaults#V0_2}
+     * @param version by default {@link Defaults#V0_2}, and the newest for a {@code @SupervisedEntity}
      * @return this
      */
     public ChildProbe<C> defaults(Defaults version) {

@@ -49,7 +49,7 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -124,12 +124,12 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
         this.spec = spec;
         this.factory = factory;
-        this.fastFailover = DurableClasses.failsOverFast(type);
-        this.repeats = DurableClasses.isTransactional(type) ? new ProbedRepeats(this, type) : null;
+        this.fastFailover = ChildClass.of(type).fastFailover();
+        this.repeats = ChildClass.of(type).transactional() ? new ProbedRepeats(this, type) : null;
         this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
         this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec, defaults);
         this.streams = ProbedStreams.of(codec, thread, time);
-        this.messages = new ProbedMessages(codec, time);
+        this.messages = new ProbedMessages(codec, time, type);
         this.transactions = new MemoryTransactions(new TransactionsWithoutSql(), this, messages.table);
         ProcessServices services = new ProcessServices(
                 thread,
@@ -167,7 +167,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
                 time,
                 ProbedNode.SETTINGS));
         ChildFactory times =
-                type.isAnnotationPresent(SupervisedChild.class) && !Modifier.isAbstract(type.getModifiers())
+                !ChildClass.of(type).declared().annotation().isEmpty() && !Modifier.isAbstract(type.getModifiers())
                         ? new ReflectiveChildFactory(type)
                         : factory;
         StoredSpec stored = StoredSpec.of(

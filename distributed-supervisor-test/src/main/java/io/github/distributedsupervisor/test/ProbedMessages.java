@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.ChildSpec;
+
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
@@ -40,8 +42,10 @@ final class ProbedMessages {
     private final List<SentMessage> sent = new ArrayList<>();
     private final MessageCodec codec;
     private final Time time;
+ private final Class<?> ofChild;
 
-    ProbedMessages(MessageCodec codec, Time time) {
+    ProbedMessages(MessageCodec codec, Time time, Class<?> ofChild) {
+ this.ofChild = ofChild;
         MessageRows rows = new MessageRows();
         TransactionsWithoutSql transactions = new TransactionsWithoutSql();
         this.table = new MemoryMessages(() -> rows, () -> transactions, MessagePolicies.USUAL);
@@ -66,6 +70,11 @@ final class ProbedMessages {
                 });
     }
 
+    /** A child that is tested alone knows no other type, so the interface stands for it. */
+    private String typeWith(Class<?> api) {
+        return api.isAssignableFrom(ofChild) ? ChildSpec.typeOf(ofChild) : api.getSimpleName();
+    }
+
     private final class Sender implements DurableMessages {
         private final Duration delay;
 
@@ -74,7 +83,17 @@ final class ProbedMessages {
         }
 
         @Override
-        public DurableMessages after(Duration newDelay) {
+            public <T> T to(Class<T> api, String id) {
+ return to(typeWith(api), id, api);
+ }
+
+ @Override
+    public <T> T toExisting(Class<T> api, String id) {
+ return to(typeWith(api), id, api);
+ }
+
+ @Override
+public DurableMessages after(Duration newDelay) {
             if (newDelay.isNegative()) {
                 throw new IllegalArgumentException("the delay of a message must not be negative, but is " + newDelay);
             }

@@ -80,6 +80,7 @@ final class ChildInstance {
         Runnable endOfReads = () -> {};
         try {
             leaveContext = child.deriveContexts(parts.services().calls().contexts());
+current.starts(context);
             child.make();
             CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
             TransactionalCommits transactional =
@@ -139,7 +140,7 @@ final class ChildInstance {
             }
             if (listed) {
                 answerOfStart = Reply.Failed.of(
-                        e, false, false, parts.services().calls().writer().write(e));
+                        e, false, ends.keepsItsClass(e), parts.services().calls().writer().write(e));
             }
             throw e;
         } finally {

@@ -6,7 +6,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.CallerContexts;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.List;
 import java.util.Objects;
@@ -29,10 +29,7 @@ final class ChildObject {
     /** The child, from its start until its factory is told that it stops. Guarded by this object. */
     private @Nullable Child active;
 
-    private volatile boolean durable;
-    private volatile boolean transactional;
-    private boolean fastFailover;
-    private volatile MessageTraits traits = MessageTraits.NONE;
+    private volatile ChildClass traits = ChildClass.PLAIN;
 
     ChildObject(String name, InstanceMaker maker, Ending ending) {
         this.name = name;
@@ -67,16 +64,11 @@ final class ChildObject {
         dispose();
         Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
         child = made;
-        traits = MessageTraits.of(classOf(made));
-        if (DurableClasses.isDurable(classOf(made))) {
-            transactional = DurableClasses.isTransactional(classOf(made));
-            if (!transactional && !(made instanceof Stateful)) {
-                throw new IllegalStateException(
-                        "child '" + name + "' is @Durable, but has no state; implement Stateful");
-            }
-            durable = true;
-            fastFailover = DurableClasses.failsOverFast(classOf(made));
+        ChildClass found = ChildClass.of(classOf(made));
+        if (found.durable() && !found.transactional() && !(made instanceof Stateful)) {
+            throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
         }
+        traits = found;
     }
 
     /** Lets the factory begin what calls the child from other threads. */
@@ -160,26 +152,29 @@ final class ChildObject {
 
     /** Can be called on any thread. */
     boolean isDurable() {
-        return durable;
+        return traits.durable();
     }
 
     /** Can be called on any thread. */
     boolean isTransactional() {
-        return transactional;
+        return traits.transactional();
     }
 
     TurnRules.ChildKind kind() {
-        return transactional
+        if (traits.entity()) {
+            return isTransactional() ? TurnRules.ChildKind.TRANSACTIONAL_ENTITY : TurnRules.ChildKind.DURABLE_ENTITY;
+        }
+        return isTransactional()
                 ? TurnRules.ChildKind.TRANSACTIONAL
-                : durable ? TurnRules.ChildKind.DURABLE : TurnRules.ChildKind.PLAIN;
+                : isDurable() ? TurnRules.ChildKind.DURABLE : TurnRules.ChildKind.PLAIN;
     }
 
     boolean failsOverFast() {
-        return fastFailover;
+        return traits.fastFailover();
     }
 
     /** Can be called on any thread. */
-    MessageTraits traits() {
+    ChildClass traits() {
         return traits;
     }
 }

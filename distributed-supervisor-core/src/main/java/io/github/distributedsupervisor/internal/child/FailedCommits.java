@@ -31,6 +31,9 @@ final class FailedCommits {
 
     private boolean committed;
 
+    /** The step in which the transaction of a method has last committed despite an exception. */
+    private int committedStep = -1;
+
     /** The last exception that is known to be a failed commit. */
     private @Nullable Throwable lastFailed;
 
@@ -77,6 +80,12 @@ final class FailedCommits {
             public void failedAfterCommit(Throwable failure) {
                 reported = failure;
                 committed = true;
+                committedDespite(failure);
+            }
+
+            @Override
+            public void committedDespite(Throwable failure) {
+                committedStep = thread.step();
             }
         };
     }
@@ -97,6 +106,11 @@ final class FailedCommits {
     /** Whether the child must keep its state, because its method has returned and committed before this exception. */
     boolean cameAfterCommit(Throwable failure) {
         return committed && followsCommits() && failure.equals(reported);
+    }
+
+    /** Whether the SQL of the method that has just failed is committed. */
+    boolean hasCommitted() {
+        return committedStep == thread.step();
     }
 
     /** A failed commit whose exception has not ended the turn, as in a {@code @Scheduled} method; null when there is none. */

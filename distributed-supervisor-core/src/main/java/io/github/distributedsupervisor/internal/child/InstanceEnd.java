@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -83,13 +85,13 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
         return failure instanceof RuntimeException && !isOfTheLibrary(failure)
                 ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
                         + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
-                        + ".class), or for all types with distributed-supervisor.answers"
+                        + ".class), or for all types with distributed-supervisor.answers. A @SupervisedEntity only has to declare it in its interface"
                 : "";
     }
 
     /** Such as the refusal of a state, which is a crash whatever is listed. */
     private static boolean isOfTheLibrary(Throwable failure) {
-        return failure.getClass() == SupervisorException.class
+        return failure.getClass() == SupervisorException.class || failure instanceof SeparateSqlException
                 || failure instanceof InvalidMessageException
                 || failure instanceof MessageTooLargeException;
     }

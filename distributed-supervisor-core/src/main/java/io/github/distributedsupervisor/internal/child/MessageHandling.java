@@ -69,6 +69,7 @@ final class MessageHandling {
         private @Nullable Reply reply;
 
         private @Nullable Throwable failure;
+ private boolean refused;
 
         Message(Delivery delivery) {
             this.delivery = delivery;
@@ -189,6 +190,7 @@ final class MessageHandling {
         @Override
         public void ended(EndOfTurn turn) {
             failure = turn.failure();
+ refused = turn.refused();
             if (!delivery.hasCaller() && turn.outcome().retry() != Retry.NO) {
                 putBack(); // no sender would retry it
                 return;
@@ -253,16 +255,16 @@ final class MessageHandling {
             if (!delivery.hasCaller()) {
                 return false;
             }
-            reply = thrown == null ? answerOf(result) : failureOf(thrown, false, child.isRefusal(child.get(), thrown));
+            reply = thrown == null ? answerOf(result) : failureOf(thrown, false, refused || child.isRefusal(child.get(), thrown));
             return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
         }
 
-        private Reply failureOf(Throwable thrown, boolean isCrash, boolean refused) {
+        private Reply failureOf(Throwable thrown, boolean isCrash, boolean asItself) {
             if (thrown instanceof UncallableException) {
                 return new Reply.Invalid(FailureText.messageOf(thrown));
             }
             Thrown copy = task != null ? null : services.calls().writer().write(thrown);
-            return Reply.Failed.of(thrown, isCrash, refused, copy);
+            return Reply.Failed.of(thrown, isCrash, asItself, copy);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.internal.support.Durations;
@@ -33,17 +35,16 @@ public final class ReflectiveChildFactory implements ChildFactory {
 
     @Override
     public Optional<Duration> passivateAfter() {
-        return annotated("passivateAfter", SupervisedChild::passivateAfter);
+        return annotated("passivateAfter", ChildClass.Declared::passivateAfter);
     }
 
     @Override
     public Optional<Duration> expireAfter() {
-        return annotated("expireAfter", SupervisedChild::expireAfter);
+        return annotated("expireAfter", ChildClass.Declared::expireAfter);
     }
 
-    private Optional<Duration> annotated(String attribute, Function<SupervisedChild, String> value) {
-        return Optional.ofNullable(type.getAnnotation(SupervisedChild.class))
-                .flatMap(annotation -> Durations.parse(attribute + " of " + type.getName(), value.apply(annotation)));
+    private Optional<Duration> annotated(String attribute, Function<ChildClass.Declared, String> value) {
+        return Durations.parse(attribute + " of " + type.getName(), value.apply(ChildClass.of(type).declared()));
     }
 
     @Override

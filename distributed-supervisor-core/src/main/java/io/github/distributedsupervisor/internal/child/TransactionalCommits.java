@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -44,7 +44,7 @@ final class TransactionalCommits implements TurnTransactions {
         this.parts = parts;
         this.saves = saves;
         this.type = parts.child().classOf(parts.child().get());
-        String why = DurableClasses.whyNotAtomic(type);
+        String why = ChildClass.whyNotAtomic(type);
         if (why != null) {
             throw new IllegalStateException(why + ". Remove reentrant = true");
         }
@@ -115,6 +115,11 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
+    public @Nullable Throwable refusedSql() {
+ return endOfWatch == null ? null : transactions.refusedSql();
+ }
+
+ @Override
     public void dropSent() {
         outgoing.clear();
     }

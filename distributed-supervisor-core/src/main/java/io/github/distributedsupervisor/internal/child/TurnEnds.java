@@ -1,5 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.calls.ClientErrors;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
+
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
@@ -54,7 +59,8 @@ final class TurnEnds {
             Result transaction,
             TurnTransactions transactions,
             boolean ranAlone) {
-        Throwable failure = thrown != null ? thrown : commits.swallowed();
+        Throwable separateSql = transactions.refusedSql(); // the method may have caught it
+        Throwable failure = separateSql != null ? separateSql : thrown != null ? thrown : commits.swallowed();
         WorkKind kind = work.kind();
         boolean refused = failure != null
                 && kind != WorkKind.RUN
@@ -77,8 +83,8 @@ final class TurnEnds {
                 TurnRules.decide(ofChild, kind, end),
                 result,
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
-                refused,
-                why);
+refused || (failure != null && keepsItsClass(failure)),
+ why);
     }
 
     /** A state that cannot be captured is a crash, whatever the application has listed. */
@@ -100,11 +106,15 @@ final class TurnEnds {
     private End ofFailure(
             Work work, Throwable failure, boolean refused, Result transaction, TurnTransactions transactions) {
         WorkKind kind = work.kind();
-        boolean expected = kind != WorkKind.TIMER && (refused || isExpected(failure));
+        boolean expected = kind != WorkKind.TIMER && (refused || isExpected(failure) || isDeclared(work.method(), failure));
+ boolean commitsAnyway = transaction == Result.OPEN || commits.hasCommitted();
         FailedCommits.Loss loss = commits.lossBy(failure, expected);
         if (failure instanceof UnknownCommitException) {
             return End.UNKNOWN_COMMIT;
         }
+        if (failure instanceof SeparateSqlException) {
+ return End.SEPARATE_SQL;
+ }
         if (FatalError.of(failure) != null && !expected) {
             return End.FATAL_ERROR;
         }
@@ -116,7 +126,7 @@ final class TurnEnds {
         }
         // inside the transaction, each conflict rolls back, even if a business exception wraps it
         if (transactions.isTransient(
-                failure, expected, expected && transaction != Result.OPEN && isChosen(kind, failure))) {
+                failure, expected, expected && transaction != Result.OPEN && isChosen(work, failure))) {
             return End.TRANSIENT_FAILURE;
         }
         if (kind == WorkKind.ONCE_CALL && (ending.wasInterrupted() || (!expected && ending.isUnconfirmed(failure)))) {
@@ -131,10 +141,10 @@ final class TurnEnds {
         if (transaction == Result.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
             return expected ? End.REFUSED_COMMIT : End.FAILED_COMMIT;
         }
-        return expected ? ofExpected(work, failure, transaction) : End.CRASH;
+        return expected ? ofExpected(work, failure, transaction, commitsAnyway) : End.CRASH;
     }
 
-    private End ofExpected(Work work, Throwable failure, Result transaction) {
+    private End ofExpected(Work work, Throwable failure, Result transaction, boolean commitsAnyway) {
         if (work.kind() == WorkKind.RUN && ending.wasInterrupted()) {
             return End.INTERRUPTION;
         }
@@ -142,7 +152,7 @@ final class TurnEnds {
             return End.RETRY_LATER;
         }
         boolean unfinished = failure instanceof InterruptedException && transaction == Result.OPEN;
-        return unfinished ? End.ROLLBACK : orRollback(End.BUSINESS_EXCEPTION, transaction);
+        return unfinished ? End.ROLLBACK : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : End.BUSINESS_EXCEPTION, transaction);
     }
 
     /** Without a stop, the child may have interrupted itself, so such a run is retried only once. */
@@ -164,20 +174,30 @@ final class TurnEnds {
     }
 
     /** Whether the application has chosen an exception as the result, so that its cause does not matter. */
-    private boolean isChosen(WorkKind kind, Throwable failure) {
+    private boolean isChosen(Work work, Throwable failure) {
         return isListed(failure)
-                || (kind.hasCaller() && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
+                || isDeclared(work.method(), failure) || (work.kind().hasCaller() && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
     }
 
     /** Whether the application has named this exception as a business exception. */
     boolean isListed(Throwable failure) {
-        return failure instanceof ChildReplyException
+        return failure instanceof ChildReplyException || (child.traits().entity() && ClientErrors.isOne(failure))
                 || (failure instanceof Exception
                         && child.traits()
                                 .isAnswer(
                                         failure,
                                         ofSpec,
                                         parts.services().calls().answers()));
+    }
+
+    /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */
+    private boolean isDeclared(@Nullable Method method, Throwable failure) {
+        return child.traits().entity() && method != null && Stream.of(method.getExceptionTypes()).anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
+    }
+
+    /** Whether the caller gets a business exception as itself, although its interface may not declare it. */
+    boolean keepsItsClass(Throwable failure) {
+        return child.traits().entity() && !(failure instanceof ChildReplyException) && isListed(failure);
     }
 
     /** Reports a failure of the database. With {@code v0.5}, a rollback is left to the caller that hears of it. */
@@ -216,6 +236,6 @@ final class TurnEnds {
         if (turn.end() == End.RETRY_LATER && !child.isTransactional() && !hasNewDefaults()) {
             return Warning.RETRY_LATER;
         }
-        return turn.outcome().instance() == Instance.CRASH ? Warning.CRASH : Warning.NONE;
+        return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL ? Warning.CRASH : Warning.NONE;
     }
 }

@@ -6,7 +6,17 @@ final class TurnRules {
     enum ChildKind {
         PLAIN,
         DURABLE,
-        TRANSACTIONAL
+        TRANSACTIONAL,
+        DURABLE_ENTITY,
+        TRANSACTIONAL_ENTITY;
+
+        boolean isTransactional() {
+            return this == TRANSACTIONAL || this == TRANSACTIONAL_ENTITY;
+        }
+
+        boolean isEntity() {
+            return this == DURABLE_ENTITY || this == TRANSACTIONAL_ENTITY;
+        }
     }
 
     enum WorkKind {
@@ -36,8 +46,11 @@ final class TurnRules {
     /** How a turn has ended. {@link TurnEnds} finds that out. */
     enum End {
         RESULT,
-        /** Without a transaction of the turn, or with one that may commit. */
         BUSINESS_EXCEPTION,
+        /** A business exception whose transaction commits, unless that turns out to be a {@link #ROLLBACK}. */
+        COMMITTING_EXCEPTION,
+        /** SQL of an entity was refused, because it would have committed apart from the turn. */
+        SEPARATE_SQL,
         /** Spring's rules or the method have rolled the transaction of the turn back. */
         ROLLBACK,
         RETRY_LATER,
@@ -112,7 +125,9 @@ final class TurnRules {
         Instance afterCommit = work.isSent() ? Instance.NEW : Instance.CRASH;
         return switch (end) {
             case RESULT -> DONE;
-            case BUSINESS_EXCEPTION -> message ? decide(child, work, End.ROLLBACK) : DONE;
+            case BUSINESS_EXCEPTION -> message || child.isEntity() ? decide(child, work, End.ROLLBACK) : DONE;
+            case SEPARATE_SQL -> unsaved(Caller.CRASH, afterFault, work.isSent() ? Instance.UNCOUNTED_CRASH : Instance.CRASH);
+            case COMMITTING_EXCEPTION -> message ? decide(child, work, End.ROLLBACK) : DONE;
             case ROLLBACK -> new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW_IF_CHANGED);
             case RETRY_LATER -> {
                 Retry later = retry(work, Retry.NO, Retry.BACK_OFF, Retry.BACK_OFF);
@@ -136,7 +151,7 @@ final class TurnRules {
                         Instance.CONTINUES);
             case FAILED_COMMIT -> unsaved(Caller.CRASH, afterFault, afterCommit);
             case REFUSED_COMMIT ->
-                child == ChildKind.TRANSACTIONAL
+                child.isTransactional()
                         ? new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW)
                         : unsaved(Caller.OUTCOME, afterFault, afterCommit);
             case UNKNOWN_COMMIT -> unsaved(Caller.UNKNOWN, afterNoFault, Instance.NEW_AFTER_PAUSE);

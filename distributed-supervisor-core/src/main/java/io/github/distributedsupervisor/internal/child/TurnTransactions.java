@@ -59,6 +59,11 @@ interface TurnTransactions {
         return LogText.explain(failure);
     }
 
+    /** See {@code Transactions.refusedSql}. */
+    default @Nullable Throwable refusedSql() {
+ return null;
+ }
+
     /** Leaves a turn, or {@code onStart}. */
     default void end() {}
 

@@ -35,7 +35,7 @@ interface Work {
         return null;
     }
 
-    /** The method of the child that it calls; null for none. Only a transactional child asks, before {@link #admit}. */
+    /** The method of the child that it calls; null for none. A transactional child asks before {@link #admit}. */
     default @Nullable Method method() {
         return null;
     }

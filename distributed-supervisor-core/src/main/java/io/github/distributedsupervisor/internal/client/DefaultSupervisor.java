@@ -136,6 +136,16 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     }
 
     @Override
+    public <T> T entity(Class<T> api, String id) {
+ return entity(parts.types().typeWith(api, "entity"), id, api);
+ }
+
+ @Override
+    public <T> T existingEntity(Class<T> api, String id) {
+ return existingEntity(parts.types().typeWith(api, "existingEntity"), id, api);
+ }
+
+ @Override
     public DurableMessages messages() {
         MessageSender.Parts messages = parts.messages();
         if (messages == null) {

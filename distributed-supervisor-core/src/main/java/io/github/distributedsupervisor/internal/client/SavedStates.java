@@ -20,7 +20,7 @@ import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.ValueTree;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -124,7 +124,7 @@ record SavedStates(DefaultSupervisor.Parts parts, ChildDescriptions descriptions
             }
             ChildFactory factory = maker.factory();
             Class<?> type = factory == null ? child.getClass() : factory.classOf(child);
-            return encode(record, stateful, state, DurableClasses.isDurable(type));
+            return encode(record, stateful, state, ChildClass.of(type).durable());
         } catch (RuntimeException e) {
             throw unfit(
                     record, "it cannot continue from this " + state.getClass().getName(), e);

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
+import java.util.concurrent.ConcurrentHashMap;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartIntensity;
@@ -14,7 +16,7 @@ import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.time.Duration;
@@ -44,6 +46,7 @@ public final class ChildTypes {
     private final SizeLimits limits;
     private final RestartIntensity usual;
     private volatile Map<String, StoredSpec> declared = Map.of();
+    private final Map<Class<?>, List<String>> byInterface = new ConcurrentHashMap<>();
     private final Set<String> urgent = new HashSet<>();
 
     /** By type, a spec with the times after which its children sleep and expire. */
@@ -117,7 +120,7 @@ public final class ChildTypes {
     public Set<String> receivers() {
         Set<String> all = known();
         all.removeIf(type -> isUrgent(type)
-                || !classOf(type).map(DurableClasses::isTransactional).orElse(true));
+                || !classOf(type).map(found -> ChildClass.of(found).transactional()).orElse(true));
         return all;
     }
 
@@ -129,6 +132,16 @@ public final class ChildTypes {
     /** See {@link ChildFactory#childClass}. */
     public Optional<Class<?>> classOf(String type) {
         return Optional.ofNullable(factories.get(type)).flatMap(ChildFactory::childClass);
+    }
+
+    /** @param method the one that the application has called, whose other form takes the type */
+    public String typeWith(Class<?> api, String method) {
+        List<String> found = byInterface.computeIfAbsent(api, any -> known().stream().filter(type -> classOf(type).filter(api::isAssignableFrom).isPresent()).toList());
+        if (found.size() != 1) {
+            throw new IllegalArgumentException((found.isEmpty() ? "none of the child types " + known() : "each of the child types " + found)
+                    + " of this node implements " + api.getName() + ". Name the type: " + method + "(\"type\", id, " + api.getSimpleName() + ".class)");
+        }
+        return found.get(0);
     }
 
     /** The class for the type with which the name of an entity begins; null when this node does not know it. */

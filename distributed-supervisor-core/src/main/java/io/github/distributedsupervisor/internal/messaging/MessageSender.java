@@ -20,7 +20,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -47,7 +47,17 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             PostOffice office) {}
 
     @Override
-    public DurableMessages after(Duration newDelay) {
+        public <T> T to(Class<T> api, String id) {
+ return to(parts.types().typeWith(api, "to"), id, api);
+ }
+
+ @Override
+    public <T> T toExisting(Class<T> api, String id) {
+ return toExisting(parts.types().typeWith(api, "toExisting"), id, api);
+ }
+
+ @Override
+public DurableMessages after(Duration newDelay) {
         if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
             throw new IllegalArgumentException(
                     "the delay of a message must be from zero to 100 years, but is " + newDelay);
@@ -105,10 +115,10 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
                             + parts.types().known());
         }
         parts.types().classOf(type).ifPresent(receiver -> {
-            if (!DurableClasses.isTransactional(receiver)) {
+            if (!ChildClass.of(receiver).transactional()) {
                 throw new IllegalArgumentException("children of the type '" + type
                         + "' cannot receive durable messages, because " + receiver.getName()
-                        + " is not transactional. Annotate it with @Durable(transactional = true)");
+                        + " is not transactional. Annotate it with @SupervisedEntity or @Durable(transactional = true)");
             }
             if (!api.isAssignableFrom(receiver)) {
                 throw new IllegalArgumentException(

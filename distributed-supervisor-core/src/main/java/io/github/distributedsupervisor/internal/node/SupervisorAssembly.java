@@ -104,7 +104,7 @@ import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -199,7 +199,7 @@ public final class SupervisorAssembly {
                 typesWhere(
                         plan,
                         factory -> factory.childClass()
-                                .filter(DurableClasses::failsOverFast)
+                                .filter(found -> ChildClass.of(found).fastFailover())
                                 .isPresent()));
         Late<NodeRuntime> runtime = new Late<>();
         Late<DefaultSupervisor> supervisor = new Late<>();

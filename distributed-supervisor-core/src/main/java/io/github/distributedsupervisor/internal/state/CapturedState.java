@@ -1,5 +1,9 @@
 package io.github.distributedsupervisor.internal.state;
 
+import io.github.distributedsupervisor.EntityChild;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.TypeVariable;
+
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -38,6 +42,9 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
         @Override
         protected Type computeValue(Class<?> child) {
             for (Class<?> each = child; each != null; each = each.getSuperclass()) {
+ if (each == EntityChild.class) {
+ return argumentOf(child, each.getTypeParameters()[0]);
+ }
                 List<Method> methods = Stream.of(each.getDeclaredMethods())
                         .filter(method -> method.getName().equals("restoreState") && !method.isBridge())
                         .toList();
@@ -50,6 +57,18 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
             return Object.class;
         }
     };
+
+    /** What a class has put in the place of a type parameter of a superclass. */
+    private static Type argumentOf(Class<?> child, TypeVariable<?> parameter) {
+        for (Class<?> each = child; each != null; each = each.getSuperclass()) {
+            if (each.getGenericSuperclass() instanceof ParameterizedType parent && parent.getRawType().equals(parameter.getGenericDeclaration())) {
+                int position = Arrays.asList(parameter.getGenericDeclaration().getTypeParameters()).indexOf(parameter);
+                Type argument = parent.getActualTypeArguments()[position];
+                return argument instanceof TypeVariable<?> passedOn ? argumentOf(child, passedOn) : argument;
+            }
+        }
+        return Object.class;
+    }
 
     public static CapturedState of(byte[] kept) {
         ByteBuffer buffer = ByteBuffer.wrap(kept);

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.support;
 
+import io.github.distributedsupervisor.ChildContext;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,8 @@ public final class CurrentChild {
 
     private InTransaction transaction = InTransaction.NO;
     private @Nullable List<Runnable> outgoing;
+
+    private @Nullable ChildContext ofNew;
 
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
@@ -43,6 +47,16 @@ public final class CurrentChild {
     /** Null outside such a turn. */
     public static @Nullable List<Runnable> outgoing() {
         return CURRENT.get().outgoing;
+    }
+
+    /** The context of the child that this thread is starting; null for none. */
+    public static @Nullable ChildContext contextOfNew() {
+        return CURRENT.get().ofNew;
+    }
+
+    /** Holds until {@link #leave}. */
+    public void starts(ChildContext context) {
+        ofNew = context;
     }
 
     /** Empty when the thread runs no child. */
@@ -93,6 +107,7 @@ public final class CurrentChild {
     }
 
     public void leave() {
+ ofNew = null;
         name = "";
         callers = List.of();
     }

@@ -35,27 +35,36 @@ public final class SupervisorOfChild {
     private record Messages(DurableMessages messages, String child) implements DurableMessages {
 
         @Override
-        public DurableMessages after(Duration delay) {
+            public <T> T to(Class<T> api, String id) {
+ return inTurn(messages.to(api, id), api);
+ }
+
+ @Override
+    public <T> T toExisting(Class<T> api, String id) {
+ return inTurn(messages.toExisting(api, id), api);
+ }
+
+ @Override
+public DurableMessages after(Duration delay) {
             return new Messages(messages.after(delay), child);
         }
 
         @Override
         public <T> T to(String type, String id, Class<T> api) {
-            return inTurn(messages.to(type, id, api), type, id, api);
+            return inTurn(messages.to(type, id, api), api);
         }
 
         @Override
         public <T> T toExisting(String type, String id, Class<T> api) {
-            return inTurn(messages.toExisting(type, id, api), type, id, api);
+            return inTurn(messages.toExisting(type, id, api), api);
         }
 
-        private <T> T inTurn(T receiver, String type, String id, Class<T> api) {
+        private <T> T inTurn(T receiver, Class<T> api) {
             return proxy(api, (proxy, method, arguments) -> {
                 if (method.getDeclaringClass() != Object.class
                         && !CurrentChild.name().equals(child)) {
                     throw new IllegalStateException(
-                            "child '" + child + "' cannot send a durable message to child '"
-                                    + EntityName.of(type, id) + "' from outside its turn, on the thread "
+                            "child '" + child + "' cannot send a durable message for " + method.getName() + " from outside its turn, on the thread "
                                     + Thread.currentThread().getName()
                                     + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
                 }

@@ -27,7 +27,16 @@ class TurnRulesPageTest {
 
         boolean fits(ChildKind child, WorkKind work, End given) {
             return end.equals(textOf(given))
-                    && (place.isEmpty() || place.equals(nameOf(child) + " child") || names(place, work));
+                    && (place.isEmpty() || isFor(child) || names(place, work));
+        }
+
+        private boolean isFor(ChildKind child) {
+            return switch (place) {
+                case "plain child" -> child == ChildKind.PLAIN;
+                case "transactional child" -> child.isTransactional();
+                case "`@SupervisedEntity`" -> child.isEntity();
+                default -> false;
+            };
         }
 
         String retryOf(WorkKind work) {
@@ -67,7 +76,7 @@ class TurnRulesPageTest {
     }
 
     private static boolean canHappen(ChildKind child, WorkKind work, End end) {
-        return (work != WorkKind.MESSAGE || child == ChildKind.TRANSACTIONAL)
+        return (work != WorkKind.MESSAGE || child.isTransactional())
                 && (work != WorkKind.ONCE_CALL || child != ChildKind.PLAIN)
                 && (end != End.INTERRUPTION || work == WorkKind.ONCE_CALL || work == WorkKind.RUN);
     }
@@ -99,6 +108,8 @@ class TurnRulesPageTest {
         return switch (end) {
             case RESULT -> "a result";
             case BUSINESS_EXCEPTION -> "a business exception";
+case COMMITTING_EXCEPTION -> "a business exception that Spring commits";
+ case SEPARATE_SQL -> "SQL of a `@SupervisedEntity` without `@Transactional`";
             case ROLLBACK -> "a rollback";
             case RETRY_LATER -> "`RetryLaterException`";
             case CRASH -> "a crash";

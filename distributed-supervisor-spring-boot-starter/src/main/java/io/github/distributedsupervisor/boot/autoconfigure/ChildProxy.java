@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.ReactorFailures;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -67,7 +67,7 @@ final class ChildProxy implements MethodInterceptor {
 
     /** Changes the interceptors of a child. Does nothing if it is no proxy, or one that cannot be changed. */
     static void fit(Child child) {
-        if (child instanceof Advised && DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
+        if (child instanceof Advised && ChildClass.of(AopProxyUtils.ultimateTargetClass(child)).transactional()) {
             TurnInterceptor.addTo(child);
         }
         Advised innermost = null;

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildMailbox;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
@@ -182,7 +182,8 @@ final class ChildScheduleRuns {
         if (failure instanceof RetryLaterException) {
             throw failure;
         }
-        if (DurableClasses.isTransactional(AopProxyUtils.ultimateTargetClass(child))) {
+        ChildClass type = ChildClass.of(AopProxyUtils.ultimateTargetClass(child));
+ if (type.transactional() || type.entity()) {
             ChildReplyException answer = new ChildReplyException("the run of " + describe() + " has failed");
             answer.initCause(failure);
             throw answer;

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
@@ -47,8 +49,7 @@ final class ChildTypes {
         byType.forEach((type, entry) -> {
             builder.childType(type, entry.factory());
             builder.messagePackage(entry.childClass().getPackageName());
-            SupervisedChild annotation = entry.childClass().getAnnotation(SupervisedChild.class);
-            if (annotation != null && annotation.onDemand()) {
+            if (ChildClass.of(entry.childClass()).declared().onDemand()) {
                 builder.onDemand(ChildSpec.of(type));
             }
         });
@@ -97,8 +98,9 @@ final class ChildTypes {
     }
 
     private static void refuse(String beanName, Class<?> type) {
-        String remedy = type.isAnnotationPresent(SupervisedChild.class)
-                ? "Remove @Component or the @Bean method, since @SupervisedChild is enough, or add"
+        String annotation = ChildClass.of(type).declared().annotation();
+ String remedy = !annotation.isEmpty()
+                ? "Remove @Component or the @Bean method, since " + annotation + " is enough, or add"
                 : "Put @SupervisedChild instead of @Component on the class, or add";
         throw new InvalidSupervisorSetupException(
                 "The bean '" + beanName + "' of the class " + type.getName() + " implements Child but is not a"

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -11,21 +13,21 @@ import java.util.function.Function;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringValueResolver;
 
-/** Reads the times in the {@link SupervisedChild} annotation of a class, and resolves their placeholders. */
+/** Reads the times in the annotation of a class, and resolves their placeholders. */
 record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
 
     Optional<Duration> passivateAfter() {
-        return read("passivateAfter", SupervisedChild::passivateAfter, ChildSpec::passivateAfter);
+        return read("passivateAfter", ChildClass.Declared::passivateAfter, ChildSpec::passivateAfter);
     }
 
     Optional<Duration> expireAfter() {
-        return read("expireAfter", SupervisedChild::expireAfter, ChildSpec::expireAfter);
+        return read("expireAfter", ChildClass.Declared::expireAfter, ChildSpec::expireAfter);
     }
 
     private Optional<Duration> read(
-            String attribute, Function<SupervisedChild, String> value, BiConsumer<ChildSpec, Duration> check) {
-        SupervisedChild annotation = childClass.getAnnotation(SupervisedChild.class);
-        String written = annotation == null ? "" : value.apply(annotation);
+            String attribute, Function<ChildClass.Declared, String> value, BiConsumer<ChildSpec, Duration> check) {
+        ChildClass.Declared declared = ChildClass.of(childClass).declared();
+ String written = value.apply(declared);
         try {
             String text = Objects.toString(placeholders.resolveStringValue(written), "")
                     .strip();
@@ -40,7 +42,7 @@ record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
             return Optional.of(time);
         } catch (IllegalArgumentException e) {
             throw new InvalidSupervisorSetupException(
-                    "@SupervisedChild(" + attribute + " = \"" + written + "\") on " + childClass.getName()
+                    declared.annotation() + "(" + attribute + " = \"" + written + "\") on " + childClass.getName()
                             + " is not valid: " + e.getMessage() + ".",
                     "Write a positive time with its unit, such as 2m or 30d, and set the property of each placeholder.",
                     e);

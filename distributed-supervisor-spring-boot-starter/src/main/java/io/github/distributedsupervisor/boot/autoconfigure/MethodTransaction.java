@@ -48,7 +48,9 @@ final class MethodTransaction {
     void report(Throwable failure, boolean returned) {
         if (committed && returned) {
             child.failedAfterCommit(failure);
-        } else if (!committed && (returned || isFailedCommit(failure))) {
+        } else if (committed) {
+ child.committedDespite(failure);
+ } else if (returned || isFailedCommit(failure)) {
             child.commitFailed(failure);
         }
     }

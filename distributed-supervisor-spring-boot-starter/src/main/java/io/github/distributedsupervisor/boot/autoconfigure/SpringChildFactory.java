@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.listeners.BrokerListener;
 import io.github.distributedsupervisor.boot.internal.settings.Placeholders;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfChild;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildMailbox;
@@ -123,7 +123,7 @@ final class SpringChildFactory implements ChildFactory {
         ChildCreators.Choice choice = creators.choose(arguments);
         @Nullable Object[] all = parameters.fill(choice, arguments);
         for (int i = 0; i < all.length; i++) {
-            if (all[i] instanceof DistributedSupervisor supervisor && DurableClasses.isDurable(childClass)) {
+            if (all[i] instanceof DistributedSupervisor supervisor && ChildClass.of(childClass).durable()) {
                 all[i] = SupervisorOfChild.ofCurrent(supervisor);
             }
         }

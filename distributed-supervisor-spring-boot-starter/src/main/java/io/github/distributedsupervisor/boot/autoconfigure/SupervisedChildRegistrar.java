@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -21,7 +24,7 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * Registers each class with {@link SupervisedChild} in the packages of the application as a prototype bean, unless the
+ * Registers each class with {@link SupervisedEntity} or {@link SupervisedChild} in the packages of the application as a prototype bean, unless the
  * application already has a bean of that class. Excludes children from injection.
  */
 final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProcessor {
@@ -43,6 +46,7 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
         ClassPathScanningCandidateComponentProvider scanner = new Scanner(environment);
         scanner.setResourceLoader(resourceLoader);
         scanner.addIncludeFilter(new AnnotationTypeFilter(SupervisedChild.class, false));
+ scanner.addIncludeFilter(new AnnotationTypeFilter(SupervisedEntity.class, false));
         Set<String> known = classesOfBeans(registry);
         List<String> packages = AutoConfigurationPackages.get(beanFactory);
         for (String basePackage : packages) {
@@ -67,7 +71,7 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
             if (!definition.getMetadata().isIndependent()) {
                 throw new InvalidSupervisorSetupException(
                         "The class " + definition.getBeanClassName()
-                                + " has @SupervisedChild but is an inner class: it cannot be made without an object of"
+                                + " has @Supervised" + (definition.getMetadata().hasAnnotation(SupervisedEntity.class.getName()) ? "Entity" : "Child") + " but is an inner class: it cannot be made without an object of"
                                 + " the class around it.",
                         "Make the class static, or move it into a file of its own.");
             }
@@ -79,9 +83,9 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
         Class<?> type = ClassUtils.resolveClassName(className, resourceLoader.getClassLoader());
         if (!Child.class.isAssignableFrom(type)) {
             throw new InvalidSupervisorSetupException(
-                    "The class " + className + " has @SupervisedChild but does not implement " + Child.class.getName()
+                    "The class " + className + " has " + ChildClass.of(type).declared().annotation() + " but does not implement " + Child.class.getName()
                             + ".",
-                    "Let the class implement Child, or remove the annotation.");
+                    "Let the class implement Child or extend EntityChild, or remove the annotation.");
         }
         candidate.setScope(BeanDefinition.SCOPE_PROTOTYPE);
         candidate.setLazyInit(true);

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.boot.internal.transactions.SpringTransact
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +36,7 @@ final class TransactionalChildren {
         }
         if (ofTest == null || !ofTest.ownChildren()) {
             for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
-                if (DurableClasses.failsOverFast(entry.childClass())) {
+                if (ChildClass.of(entry.childClass()).fastFailover()) {
                     requireRows(entry.childClass().getName() + " has fastFailover", properties, beanFactory);
                 }
             }
@@ -55,7 +55,7 @@ final class TransactionalChildren {
     private static void check(
             ConfigurableListableBeanFactory beanFactory, Function<String, TransactionalMethods> methods) {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
-            if (DurableClasses.isTransactional(entry.childClass())) {
+            if (ChildClass.of(entry.childClass()).transactional()) {
                 methods.apply(entry.childClass().getName()).checkChild(entry.childClass());
             }
         }

@@ -1,5 +1,16 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -23,7 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Reports SQL that the thread of a transactional child commits apart from the child's state, once for each method. It sees
  * the transactions of the application's managers, and the writes of {@code JdbcClient}, {@code JdbcTemplate}, jOOQ and MyBatis
- * without one.
+ * without one. In a turn of an entity, it refuses that SQL.
  */
 final class OutsideSql {
 
@@ -34,26 +45,40 @@ final class OutsideSql {
 
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-    private record Watch(String child, String method, String advice) {}
+    private final Map<String, Boolean> independent = new ConcurrentHashMap<>();
+
+    private record Watch(String child, String method, String advice, boolean refuses, AtomicReference<@Nullable SeparateSqlException> refused) {
+
+        Watch(String child, String method, String advice, boolean refuses) {
+            this(child, method, advice, refuses, new AtomicReference<>());
+        }
+    }
+
+    @Nullable SeparateSqlException refused() {
+        Watch watch = watches.get();
+        return watch == null ? null : watch.refused().get();
+    }
 
     /** Watches code that runs without a transaction of its turn, until the result is run. */
     Runnable watch(String child, Class<?> type, @Nullable Method method) {
         String name =
                 method == null ? "a timer or stream of " + type.getName() : type.getName() + "." + method.getName();
-        if (reported.contains(name)) {
+        boolean starts = method != null && method.getName().equals("onStart");
+        boolean refuses = ChildClass.of(type).entity() && !starts;
+        if (!refuses && reported.contains(name)) {
             return () -> {};
         }
-        String advice = method == null || method.getName().equals("onStart")
+        String advice = method == null || starts
                 ? "Set a reminder there, and write in an onSchedule with @Transactional"
                 : "Put @Transactional on that method of the child. It is not enough on a bean or on another method that it calls";
-        watches.set(new Watch(child, name, advice));
+        watches.set(new Watch(child, name, advice, refuses));
         return watches::remove;
     }
 
     /** Watches for further transactions beside that of a turn, until the result is run. */
     Runnable watchBeside(String child, String method) {
         watches.set(new Watch(
-                child, method, "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn"));
+                child, method, "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn", false));
         return watches::remove;
     }
 
@@ -105,10 +130,27 @@ final class OutsideSql {
                         && transaction.isNewTransaction()
                         && !transaction.isReadOnly()
                         && !TurnTransaction.isOfTurn(transaction)
-                        && hasWritten(transaction, ofManager)) {
+&& !(watch.refuses() && isIndependent(transaction))
+ && hasWritten(transaction, ofManager)) {
                     report("in the transaction '" + transaction.getTransactionName() + "'");
                 }
             }
+        });
+    }
+
+    /** Whether a method has asked for this transaction with {@code REQUIRES_NEW}. Spring tells a listener only its name. */
+    private boolean isIndependent(TransactionExecution transaction) {
+        return independent.computeIfAbsent(transaction.getTransactionName(), name -> {
+            String owner = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+            if (!ClassUtils.isPresent(owner, null)) {
+                return false;
+            }
+            Class<?> type = ClassUtils.resolveClassName(owner, null);
+            TransactionAttributeSource source = new AnnotationTransactionAttributeSource(false);
+            return Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
+                    .filter(method -> name.equals(owner + "." + method.getName()))
+                    .map(method -> source.getTransactionAttribute(method, type))
+                    .anyMatch(found -> found != null && found.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         });
     }
 
@@ -144,6 +186,13 @@ final class OutsideSql {
 
     private void report(String how) {
         Watch watch = watches.get();
+        if (watch != null && watch.refuses()) {
+            SeparateSqlException refusal = new SeparateSqlException("the entity '" + watch.child() + "' has tried to write to a database " + how + ", from " + watch.method()
+                    + ". That SQL would commit apart from its state, so neither is saved. " + watch.advice()
+                    + ". For SQL that is meant to commit alone, call a bean's method with @Transactional(propagation = REQUIRES_NEW)");
+            watch.refused().set(refusal);
+            throw refusal;
+        }
         if (watch != null && reported.add(watch.method())) {
             LOGGER.warn(
                     "The transactional child '{}' has written to a database {}, from {}. That SQL is not atomic with the"

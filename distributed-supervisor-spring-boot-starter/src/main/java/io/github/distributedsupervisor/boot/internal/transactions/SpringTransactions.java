@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
@@ -111,6 +113,11 @@ public record SpringTransactions(
     }
 
     @Override
+    public @Nullable SeparateSqlException refusedSql() {
+ return methods.outside().refused();
+ }
+
+ @Override
     public Runnable readLatest(String child) {
         return methods.latestReads.begin(child);
     }

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
@@ -90,7 +90,7 @@ public final class TransactionalMethods {
             return;
         }
         managers.requireDatabase(type.getName());
-        String why = DurableClasses.whyNotAtomic(type);
+        String why = ChildClass.whyNotAtomic(type);
         if (why != null) {
             throw new InvalidSupervisorSetupException(why + ".", "Remove reentrant = true, or transactional = true.");
         }

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -92,6 +94,11 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
     }
 
     @Override
+    public @Nullable SeparateSqlException refusedSql() {
+ return application.refusedSql();
+ }
+
+ @Override
     public Runnable readLatest(String child) {
         return application.readLatest(child);
     }

@@ -4,7 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.child.ChildWatch;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.support.Time;
-import io.github.distributedsupervisor.internal.transactions.DurableClasses;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
@@ -69,7 +69,7 @@ public final class NodeWatch implements ChildWatch {
                 try {
                     Child child = maker.make();
                     lives.put(child, life);
-                    if (DurableClasses.failsOverFast(factory == null ? child.getClass() : factory.classOf(child))) {
+                    if (ChildClass.of(factory == null ? child.getClass() : factory.classOf(child)).fastFailover()) {
                         log.mayOverlapWhileApart(name);
                     }
                     return child;

@@ -1,0 +1,92 @@
+package io.github.distributedsupervisor;
+
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An optional base class for a {@link SupervisedEntity}, which keeps its state and its context. Only the {@link #state} is saved,
+ * and no other field. A subclass that overrides {@link #onStart} need not call it here.
+ *
+ * @param <S> the class of the state
+ * @since 0.5.0
+ */
+public abstract class EntityChild<S> implements Child, Stateful<S> {
+
+    private @Nullable ChildContext context = CurrentChild.contextOfNew();
+    private S state;
+
+    /**
+     * Creates the object. A saved state replaces the initial one before {@link #onStart}.
+     *
+     * @param initial the state of an entity that has none yet
+     */
+    protected EntityChild(S initial) {
+        this.state = Objects.requireNonNull(initial, "the initial state must not be null");
+    }
+
+    /**
+     * The state. A method may change this object, or replace it with {@link #setState}.
+     *
+     * @return the state
+     */
+    protected S state() {
+        return state;
+    }
+
+    /**
+     * Replaces the state.
+     *
+     * @param newState the new state
+     */
+    protected void setState(S newState) {
+        state = Objects.requireNonNull(newState, "the state must not be null");
+    }
+
+    /**
+     * The id for which this entity was created.
+     *
+     * @return the id
+     */
+    protected String id() {
+        return context().id();
+    }
+
+    /**
+     * Sends messages that commit with the current method.
+     *
+     * @return the sender
+     */
+    protected DurableMessages messages() {
+        return context().supervisor().messages();
+    }
+
+    /**
+     * Gives access to reminders, timers and the termination.
+     *
+     * @return the context
+     * @throws IllegalStateException if this object does not run as a child
+     */
+    protected ChildContext context() {
+        if (context == null) {
+            throw new IllegalStateException("this " + getClass().getName() + " does not run as a child, so it has no id and no context."
+                    + " Test it with ChildProbe, and use both from onStart on, because objects are also created to check a state");
+        }
+        return context;
+    }
+
+    @Override
+    public void onStart(ChildContext started) throws Exception {
+        context = started;
+    }
+
+    @Override
+    public S captureState() {
+        return state;
+    }
+
+    @Override
+    public void restoreState(S saved) {
+        state = saved;
+    }
+}

@@ -1,0 +1,77 @@
+package io.github.distributedsupervisor;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares a class as a type of entities: one durable object for each id, which its first call creates, and whose state commits
+ * together with its SQL, messages and events.
+ *
+ * <pre>{@code
+ * @SupervisedEntity(value = "cart", expireAfter = "30d")
+ * class CartChild extends EntityChild<CartState> implements Cart { ... }
+ *
+ * supervisor.entity(Cart.class, id).checkOut(key);
+ * }</pre>
+ *
+ * <p>It takes the place of {@link SupervisedChild} with {@code onDemand} and of {@link Durable}, and adds these rules:
+ *
+ * <ul>
+ *   <li>An exception rolls back all that its method has changed, unless Spring's rules commit the transaction of that method.
+ *   <li>An exception that the interface declares, or that has an HTTP status from 400 to 499, reaches the caller as itself, and
+ *       is no crash.
+ *   <li>A method of a transactional entity fails if it writes SQL without {@code @Transactional}.
+ * </ul>
+ *
+ * @since 0.5.0
+ */
+@Documented
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface SupervisedEntity {
+
+    /**
+     * The name of the type. It is stored with each entity, so keep it when you rename the class.
+     *
+     * @return some of the characters {@code A-Z a-z 0-9 . _ @ -}
+     */
+    String value();
+
+    /**
+     * The time without messages after which an entity leaves the memory, until its next one.
+     *
+     * @return written like {@link SupervisedChild#passivateAfter}; by default two minutes, and empty for never
+     */
+    String passivateAfter() default "2m";
+
+    /**
+     * The time without messages after which an entity is removed with its state.
+     *
+     * @return written like {@link #passivateAfter}; by default never
+     */
+    String expireAfter() default "";
+
+    /**
+     * Further unchecked exceptions that reach the caller as themselves, and are no crashes. Subclasses are included.
+     *
+     * @return none by default
+     */
+    Class<? extends RuntimeException>[] answers() default {};
+
+    /**
+     * See {@link Durable#transactional}. Without it, an entity needs a state, and has no durable messages or events.
+     *
+     * @return true by default
+     */
+    boolean transactional() default true;
+
+    /**
+     * See {@link Durable#fastFailover}.
+     *
+     * @return false by default
+     */
+    boolean fastFailover() default false;
+}
