@@ -94,4 +94,11 @@ check fails CURSOR                    # the receiver reads only ids above its la
 check fails HINT_CARRIES_MESSAGE      # a message is delivered without reading the table
 check fails PASS_FAILED               # later messages pass one that has failed
 check fails DELETE_LATER              # the message is deleted after the commit
+check holds LISTENER
+check holds LISTENER TRANSACTION
+check holds LISTENER ORDERLY
+check fails LISTENER TRANSACTION NO_DELETION_CHECK # a method commits although its event is gone
+check fails LISTENER DELETES_BATCH                 # events are deleted when they are read
+check fails LISTENER ORDERLY READS_FINISHED        # a read does not leave out what waits for its deletion
+check fails LISTENER ORDERLY STOP_FORGETS          # a stop does not delete what has finished
 exit $wrong

@@ -29,6 +29,60 @@ active [2] proctype sender() {
 #define waiting table
 #endif
 
+#ifdef LISTENER
+/*
+ * The events of a listener have no order. Two instances may overlap, because one that was replaced can still commit. With TRANSACTION, a
+ * method commits with the deletion of its event. Otherwise its effect comes first, and a later statement deletes all that have finished.
+ * ORDERLY has one instance at a time, which stops only in order.
+ */
+#ifdef ORDERLY
+#define INSTANCES 1
+#else
+#define INSTANCES 2
+#endif
+#define run1(id) :: d_step { ready & bitOf(id) -> handle(bitOf(id)) }
+
+inline handle(event) {
+  ready = ready & ~event;
+#ifdef TRANSACTION
+  if
+#ifndef NO_DELETION_CHECK
+  :: !(table & event) -> skip
+#endif
+  :: else -> once = !(applied & event); assert(once); applied = applied | event; table = table & ~event
+  fi
+#else
+#ifdef ORDERLY
+  once = !(applied & event); assert(once);
+#endif
+  applied = applied | event; finished = finished | event
+#endif
+}
+
+active [INSTANCES] proctype listener() {
+  byte ready, finished;
+end:
+  do
+#ifdef READS_FINISHED
+  :: ready = ready | table
+#else
+  :: ready = ready | (table & ~finished)
+#endif
+  run1(0) run1(1) run1(2) run1(3)
+#ifdef DELETES_BATCH
+  :: d_step { table = table & ~(finished | ready); finished = 0 }
+#else
+  :: d_step { table = table & ~finished; finished = 0 }
+#endif
+#if defined(ORDERLY) && !defined(STOP_FORGETS)
+  :: d_step { table = table & ~finished; finished = 0; ready = 0 }
+#else
+  :: d_step { finished = 0; ready = 0 }
+#endif
+  :: d_step { !senders && !table -> complete = (applied == committed); assert(complete) }
+  od
+}
+#else
 active proctype receiver() {
 end:
   do
@@ -57,3 +111,4 @@ end:
   :: d_step { !senders && !waiting -> complete = (applied == committed); assert(complete) }
   od
 }
+#endif

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor;
 
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
@@ -15,6 +13,7 @@ import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.ContextPropagator;

@@ -69,8 +69,9 @@ public abstract class EntityChild<S> implements Child, Stateful<S> {
      */
     protected ChildContext context() {
         if (context == null) {
-            throw new IllegalStateException("this " + getClass().getName() + " does not run as a child, so it has no id and no context."
-                    + " Test it with ChildProbe, and use both from onStart on, because objects are also created to check a state");
+            throw new IllegalStateException(
+                    "this " + getClass().getName() + " does not run as a child, so it has no id and no context."
+                            + " Test it with ChildProbe, and use both from onStart on, because objects are also created to check a state");
         }
         return context;
     }

@@ -67,6 +67,7 @@ final class WaitsAndQueues {
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
             "MessageInbox", // one batch: 50 small messages, or a large one
+            "ReadyEvents", // two batches each of new events and of retries
             "AdmissionRule", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
@@ -9,6 +7,7 @@ import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.protocol.Envelope.Kind;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults.Fault;
 import java.time.Duration;
@@ -40,7 +39,7 @@ public final class ChildProbe<C extends Child> {
 
     private ChildProbe(Class<C> type, ChildFactory factory) {
         this.type = type;
- this.defaults = ChildClass.of(type).entity() ? Defaults.V0_5 : Defaults.V0_2;
+        this.defaults = ChildClass.of(type).entity() ? Defaults.V0_5 : Defaults.V0_2;
         this.factory = factory;
         this.spec = ChildSpec.of(type).name("probe");
     }

@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;

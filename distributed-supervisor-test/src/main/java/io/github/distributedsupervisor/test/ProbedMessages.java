@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildSpec;
-
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
@@ -42,10 +41,10 @@ final class ProbedMessages {
     private final List<SentMessage> sent = new ArrayList<>();
     private final MessageCodec codec;
     private final Time time;
- private final Class<?> ofChild;
+    private final Class<?> ofChild;
 
     ProbedMessages(MessageCodec codec, Time time, Class<?> ofChild) {
- this.ofChild = ofChild;
+        this.ofChild = ofChild;
         MessageRows rows = new MessageRows();
         TransactionsWithoutSql transactions = new TransactionsWithoutSql();
         this.table = new MemoryMessages(() -> rows, () -> transactions, MessagePolicies.USUAL);
@@ -83,17 +82,17 @@ final class ProbedMessages {
         }
 
         @Override
-            public <T> T to(Class<T> api, String id) {
- return to(typeWith(api), id, api);
- }
+        public <T> T to(Class<T> api, String id) {
+            return to(typeWith(api), id, api);
+        }
 
- @Override
-    public <T> T toExisting(Class<T> api, String id) {
- return to(typeWith(api), id, api);
- }
+        @Override
+        public <T> T toExisting(Class<T> api, String id) {
+            return to(typeWith(api), id, api);
+        }
 
- @Override
-public DurableMessages after(Duration newDelay) {
+        @Override
+        public DurableMessages after(Duration newDelay) {
             if (newDelay.isNegative()) {
                 throw new IllegalArgumentException("the delay of a message must not be negative, but is " + newDelay);
             }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** An account. All amounts are in cents. */
 interface Account {
 
-    String TYPE = "account";
-
     record Statement(String id, long balance) {}
 
     /** Does nothing if the account is open already. */

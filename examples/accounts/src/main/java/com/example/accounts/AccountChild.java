@@ -1,42 +1,28 @@
 package com.example.accounts;
 
-import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.ChildContext;
-import io.github.distributedsupervisor.Durable;
-import io.github.distributedsupervisor.Stateful;
-import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.SupervisedEntity;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Keeps the ledger of one account. Each booking commits together with the ledger. */
-@Durable(transactional = true)
-@SupervisedChild(
-        value = Account.TYPE,
-        onDemand = true,
-        passivateAfter = "${accounts.passivate-after:2m}",
-        answers = InsufficientFundsException.class)
-class AccountChild implements Account, Child, Stateful<Ledger> {
+@SupervisedEntity(value = "account", passivateAfter = "${accounts.passivate-after:2m}")
+class AccountChild extends EntityChild<Ledger> implements Account {
 
     private final Bookings bookings;
+    private final ApplicationEventPublisher events;
 
-    private Ledger ledger = new Ledger();
-
-    @SuppressWarnings("NullAway.Init") // onStart comes first
-    private ChildContext context;
-
-    AccountChild(Bookings bookings) {
+    AccountChild(Bookings bookings, ApplicationEventPublisher events) {
+        super(new Ledger());
         this.bookings = bookings;
-    }
-
-    @Override
-    public void onStart(ChildContext newContext) {
-        context = newContext;
+        this.events = events;
     }
 
     @Override
     @Transactional
     public Statement open() {
-        if (ledger.open()) {
+        if (state().open()) {
             book(0); // so that an empty account is listed too
         }
         return statement();
@@ -44,47 +30,34 @@ class AccountChild implements Account, Child, Stateful<Ledger> {
 
     @Override
     public Statement statement() {
-        return new Statement(context.id(), ledger.balance());
+        return new Statement(id(), state().balance());
     }
 
     @Override
     @Transactional
     public long deposit(@Nullable String key, long amount) {
         book(amount);
-        return ledger.deposit(amount);
+        return state().deposit(amount);
     }
 
     @Override
     @Transactional // the booking, the ledger, the message and the receipt of the key commit together
     public long transfer(String key, String to, long amount) {
-        long left = ledger.withdraw(amount);
+        long left = state().withdraw(amount);
         book(-amount);
-        context.supervisor().messages().to(TYPE, to, Account.class).receive(context.id(), amount);
+        messages().to(Account.class, to).receive(id(), amount);
         return left;
     }
 
     @Override
     @Transactional
     public void receive(String from, long amount) {
-        ledger.deposit(amount);
+        state().deposit(amount);
         book(amount);
-        context.supervisor()
-                .messages()
-                .to(Notifications.TYPE, context.id(), Notifications.class)
-                .moneyHasArrived(from, amount);
+        events.publishEvent(new MoneyArrived(id(), from, amount));
     }
 
     private void book(long amount) {
-        bookings.save(new Booking(context.id(), amount));
-    }
-
-    @Override
-    public Ledger captureState() {
-        return ledger;
-    }
-
-    @Override
-    public void restoreState(Ledger saved) {
-        ledger = saved;
+        bookings.save(new Booking(id(), amount));
     }
 }

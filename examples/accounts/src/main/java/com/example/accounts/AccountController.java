@@ -40,7 +40,7 @@ class AccountController {
 
     @PutMapping("/{id}")
     Account.Statement open(@PathVariable String id) {
-        return supervisor.entity(Account.TYPE, id, Account.class).open();
+        return supervisor.entity(Account.class, id).open();
     }
 
     @GetMapping("/{id}")
@@ -67,7 +67,7 @@ class AccountController {
     }
 
     private Account existing(String id) {
-        return supervisor.existingEntity(Account.TYPE, id, Account.class);
+        return supervisor.existingEntity(Account.class, id);
     }
 
     /** The header's value belongs in quotes, but many clients omit them. Both forms are the same key. */

@@ -23,7 +23,6 @@ import org.springframework.web.client.RestClient;
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
             "accounts.passivate-after=1s",
-            "accounts.notifications.expire-after=1s",
             "spring.datasource.url=jdbc:h2:mem:accounts",
             "distributed-supervisor.cluster.port=22900"
         })
@@ -134,15 +133,13 @@ class AccountsApplicationTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void receiverIsNotifiedByAChildThatThenExpires(CapturedOutput output) {
+    void receiverIsNotifiedAndNoEventIsLeft(CapturedOutput output) {
         open("tom", 10);
         open("kiosk", 1);
 
         assertThat(post("tom/transfers?to=kiosk&amount=5", "a")).startsWith("200");
 
         await().untilAsserted(() -> assertThat(output).containsOnlyOnce("To kiosk: tom has sent you 5 cents"));
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> supervisor.whereis("notifications:kiosk").isEmpty());
-        assertThat(supervisor.operations().messages().backlog().due()).isZero();
+        await().until(() -> supervisor.operations().messages().backlog().due() == 0);
     }
 }

@@ -17,7 +17,8 @@ public final class ClientErrors {
     /** Runs user code. */
     public static boolean isOne(Throwable failure) {
         try {
-            Class<?> response = Class.forName(RESPONSE, false, failure.getClass().getClassLoader());
+            Class<?> response =
+                    Class.forName(RESPONSE, false, failure.getClass().getClassLoader());
             Method status = response.getMethod("getStatusCode");
             Method is4xx = status.getReturnType().getMethod("is4xxClientError");
             if (response.isInstance(failure)) {
@@ -25,8 +26,10 @@ public final class ClientErrors {
             }
             Annotation found = annotationOf(failure.getClass());
             return found != null
-                    && ((boolean) is4xx.invoke(found.annotationType().getMethod("value").invoke(found))
-                            || (boolean) is4xx.invoke(found.annotationType().getMethod("code").invoke(found)));
+                    && ((boolean) is4xx.invoke(
+                                    found.annotationType().getMethod("value").invoke(found))
+                            || (boolean) is4xx.invoke(
+                                    found.annotationType().getMethod("code").invoke(found)));
         } catch (ReflectiveOperationException e) {
             return false; // the application has no Spring Web
         }
@@ -36,7 +39,8 @@ public final class ClientErrors {
     private static @Nullable Annotation annotationOf(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(each -> Stream.of(each.getDeclaredAnnotations()))
-                .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(each.annotationType().getAnnotations())))
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each), Stream.of(each.annotationType().getAnnotations())))
                 .filter(each -> each.annotationType().getName().equals(ANNOTATION))
                 .findFirst()
                 .orElse(null);

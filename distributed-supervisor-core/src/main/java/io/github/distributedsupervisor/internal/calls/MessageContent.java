@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.ValueTree;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.FailedMessage;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,15 +140,32 @@ public record MessageContent(
      */
     public static FailedMessage describe(
             StoredMessage message, MessageFailure failure, MessageCodec codec, @Nullable Class<?> receiver) {
+        return describeBy(
+                message,
+                failure,
+                codec,
+                (method, values) ->
+                        receiver == null ? List.of() : ChildMethods.of(receiver).declarationsOf(method, values));
+    }
+
+    /** The same for an event. */
+    public static FailedMessage describeEvent(
+            StoredMessage event, MessageFailure failure, MessageCodec codec, DurableListener listener) {
+        return describeBy(event, failure, codec, (method, values) -> List.of(listener.method()));
+    }
+
+    private static FailedMessage describeBy(
+            StoredMessage message,
+            MessageFailure failure,
+            MessageCodec codec,
+            BiFunction<String, @Nullable Object[], List<Method>> declarations) {
         String method = "unknown";
         String arguments;
         try {
             MessageContent content = of(message.content());
             method = content.signature();
             @Nullable Object[] values = content.decode(codec);
-            List<Method> declarations =
-                    receiver == null ? List.of() : ChildMethods.of(receiver).declarationsOf(method, values);
-            arguments = ValueTree.lineOf(ValueTree.ofArguments(values, declarations, codec));
+            arguments = ValueTree.lineOf(ValueTree.ofArguments(values, declarations.apply(method, values), codec));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             arguments = "cannot be read here: " + FailureText.summaryOf(e);
         }

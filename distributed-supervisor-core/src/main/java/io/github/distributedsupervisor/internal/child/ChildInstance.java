@@ -80,7 +80,7 @@ final class ChildInstance {
         Runnable endOfReads = () -> {};
         try {
             leaveContext = child.deriveContexts(parts.services().calls().contexts());
-current.starts(context);
+            current.starts(context);
             child.make();
             CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
             TransactionalCommits transactional =
@@ -140,7 +140,10 @@ current.starts(context);
             }
             if (listed) {
                 answerOfStart = Reply.Failed.of(
-                        e, false, ends.keepsItsClass(e), parts.services().calls().writer().write(e));
+                        e,
+                        false,
+                        ends.keepsItsClass(e),
+                        parts.services().calls().writer().write(e));
             }
             throw e;
         } finally {
@@ -149,6 +152,9 @@ current.starts(context);
     }
 
     private void attach() {
+        if (child.get() instanceof QueueOwner queue) {
+            queue.attach(parts.services(), parts.owner().owner(), parts.thread().executor());
+        }
         once.begin(child.classOf(child.get()));
         ChildFactory factory = child.maker.factory();
         if (factory != null) {
@@ -177,6 +183,9 @@ current.starts(context);
         MessageInbox inbox = turns.transactions().inbox();
         if (inbox != null && delivery.envelope().headers().containsKey(MessageContent.HINT)) {
             inbox.hinted(delivery);
+        } else if (child.get() instanceof QueueOwner queue) {
+            queue.hinted();
+            delivery.reply(MessageInbox.DONE);
         } else {
             used = true;
             turns.take(messages.workFor(delivery));

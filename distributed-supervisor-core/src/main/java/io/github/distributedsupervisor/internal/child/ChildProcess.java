@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -547,6 +548,11 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public CompletableFuture<@Nullable Void> whenIdle() {
         return thread.slot.whenIdle();
+    }
+
+    @Override
+    public boolean needsDatabase() {
+        return isDurable() || child.maker.factory() instanceof DurableListener.Factory;
     }
 
     @Override

@@ -51,6 +51,10 @@ final class ChildThread {
         wake();
     }
 
+    Executor executor() {
+        return threads.usual();
+    }
+
     Queue<Runnable> orders() {
         return orders;
     }

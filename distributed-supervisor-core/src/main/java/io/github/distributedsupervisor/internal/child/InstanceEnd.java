@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -10,6 +8,7 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 
 /**
  * Why a failure has ended an instance, for its host.
@@ -91,7 +90,8 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
 
     /** Such as the refusal of a state, which is a crash whatever is listed. */
     private static boolean isOfTheLibrary(Throwable failure) {
-        return failure.getClass() == SupervisorException.class || failure instanceof SeparateSqlException
+        return failure.getClass() == SupervisorException.class
+                || failure instanceof SeparateSqlException
                 || failure instanceof InvalidMessageException
                 || failure instanceof MessageTooLargeException;
     }

@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.internal.calls.Rejection;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
-import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -20,7 +19,6 @@ import io.github.distributedsupervisor.spi.MessageObserver;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -195,10 +193,12 @@ final class MessageDelivery implements Work {
     private void observe(MessageContent read) {
         Observing observing = services.observing();
         if (observing != null) {
-            Envelope envelope = new Envelope(
-                    parts.name(), Envelope.Kind.INVOKE_CAST, Payload.NULL, 0, List.of(), "", 0, 0, read.headers());
             observer = observing.handling(
-                    envelope, call, parts.child().maker.type(), parts.owner().incarnation());
+                    parts.name(),
+                    read.headers(),
+                    call,
+                    parts.child().maker.type(),
+                    parts.owner().incarnation());
         }
     }
 

@@ -69,7 +69,7 @@ final class MessageHandling {
         private @Nullable Reply reply;
 
         private @Nullable Throwable failure;
- private boolean refused;
+        private boolean refused;
 
         Message(Delivery delivery) {
             this.delivery = delivery;
@@ -190,7 +190,7 @@ final class MessageHandling {
         @Override
         public void ended(EndOfTurn turn) {
             failure = turn.failure();
- refused = turn.refused();
+            refused = turn.refused();
             if (!delivery.hasCaller() && turn.outcome().retry() != Retry.NO) {
                 putBack(); // no sender would retry it
                 return;
@@ -255,7 +255,9 @@ final class MessageHandling {
             if (!delivery.hasCaller()) {
                 return false;
             }
-            reply = thrown == null ? answerOf(result) : failureOf(thrown, false, refused || child.isRefusal(child.get(), thrown));
+            reply = thrown == null
+                    ? answerOf(result)
+                    : failureOf(thrown, false, refused || child.isRefusal(child.get(), thrown));
             return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
         }
 

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.spi.MessageObserver.Handling;
 import io.github.distributedsupervisor.spi.MessageObserver.Message;
 import io.github.distributedsupervisor.spi.MessageObserver.Mode;
 import io.github.distributedsupervisor.spi.MessageObserver.Sending;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,16 @@ public final class Observing {
             Sending sending = observer.sending(message);
             return new QuietSending(sending, Map.copyOf(sending.headers()));
         });
+    }
+
+    /** For a durable message, whose call begins with its signature. */
+    public @Nullable Handling handling(
+            String child, Map<String, String> headers, Object call, String type, long incarnation) {
+        return handling(
+                new Envelope(child, Envelope.Kind.INVOKE_CAST, Payload.NULL, 0, List.of(), "", 0, 0, headers),
+                call,
+                type,
+                incarnation);
     }
 
     @Nullable

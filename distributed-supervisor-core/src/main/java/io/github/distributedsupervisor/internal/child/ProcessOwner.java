@@ -76,6 +76,9 @@ public interface ProcessOwner {
     /** The row of a durable message has got this failure. */
     default void messageFailed(FailedMessage message) {}
 
+    /** A durable listener has thrown an unexpected exception. Called on any thread. */
+    default void eventCrashed(String name, Throwable thrown) {}
+
     /** Whether the store certainly has the state with which this process starts. */
     default boolean startsFromStore(RunningChild process) {
         return false;

@@ -15,6 +15,9 @@ public interface Reception {
     /** Counts the memory of a child that may have woken for messages. Returns for how long the next one should sleep on. */
     long millisAfterWake();
 
+    /** Whether this instance is the first of its child, or follows a sleep. */
+    boolean followsRest();
+
     /** The id of the start that has created the child. A later child with its name has another one. */
     UUID life();
 

@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.internal.support.Durations;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -44,7 +42,9 @@ public final class ReflectiveChildFactory implements ChildFactory {
     }
 
     private Optional<Duration> annotated(String attribute, Function<ChildClass.Declared, String> value) {
-        return Durations.parse(attribute + " of " + type.getName(), value.apply(ChildClass.of(type).declared()));
+        return Durations.parse(
+                attribute + " of " + type.getName(),
+                value.apply(ChildClass.of(type).declared()));
     }
 
     @Override

@@ -82,6 +82,11 @@ public interface RunningChild {
      */
     void giveUpCheckpoint();
 
+    /** Whether it can do nothing on a node that has lost the database. */
+    default boolean needsDatabase() {
+        return isDurable();
+    }
+
     /** Whether its answers wait for the save of its state. */
     default boolean isDurable() {
         return false;

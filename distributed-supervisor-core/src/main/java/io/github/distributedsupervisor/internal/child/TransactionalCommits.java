@@ -3,8 +3,8 @@ package io.github.distributedsupervisor.internal.child;
 import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -116,10 +116,10 @@ final class TransactionalCommits implements TurnTransactions {
 
     @Override
     public @Nullable Throwable refusedSql() {
- return endOfWatch == null ? null : transactions.refusedSql();
- }
+        return endOfWatch == null ? null : transactions.refusedSql();
+    }
 
- @Override
+    @Override
     public void dropSent() {
         outgoing.clear();
     }

@@ -1,14 +1,10 @@
 package io.github.distributedsupervisor.internal.child;
 
-import io.github.distributedsupervisor.internal.calls.ClientErrors;
-import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-import java.lang.reflect.Method;
-import java.util.stream.Stream;
-
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.exception.ChildReplyException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.calls.ClientErrors;
 import io.github.distributedsupervisor.internal.calls.UncallableException;
 import io.github.distributedsupervisor.internal.child.InstanceEnd.Warning;
 import io.github.distributedsupervisor.internal.child.TransactionOfTurn.Result;
@@ -19,10 +15,13 @@ import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only. */
@@ -83,8 +82,8 @@ final class TurnEnds {
                 TurnRules.decide(ofChild, kind, end),
                 result,
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
-refused || (failure != null && keepsItsClass(failure)),
- why);
+                refused || (failure != null && keepsItsClass(failure)),
+                why);
     }
 
     /** A state that cannot be captured is a crash, whatever the application has listed. */
@@ -106,15 +105,16 @@ refused || (failure != null && keepsItsClass(failure)),
     private End ofFailure(
             Work work, Throwable failure, boolean refused, Result transaction, TurnTransactions transactions) {
         WorkKind kind = work.kind();
-        boolean expected = kind != WorkKind.TIMER && (refused || isExpected(failure) || isDeclared(work.method(), failure));
- boolean commitsAnyway = transaction == Result.OPEN || commits.hasCommitted();
+        boolean expected =
+                kind != WorkKind.TIMER && (refused || isExpected(failure) || isDeclared(work.method(), failure));
+        boolean commitsAnyway = transaction == Result.OPEN || commits.hasCommitted();
         FailedCommits.Loss loss = commits.lossBy(failure, expected);
         if (failure instanceof UnknownCommitException) {
             return End.UNKNOWN_COMMIT;
         }
         if (failure instanceof SeparateSqlException) {
- return End.SEPARATE_SQL;
- }
+            return End.SEPARATE_SQL;
+        }
         if (FatalError.of(failure) != null && !expected) {
             return End.FATAL_ERROR;
         }
@@ -152,7 +152,9 @@ refused || (failure != null && keepsItsClass(failure)),
             return End.RETRY_LATER;
         }
         boolean unfinished = failure instanceof InterruptedException && transaction == Result.OPEN;
-        return unfinished ? End.ROLLBACK : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : End.BUSINESS_EXCEPTION, transaction);
+        return unfinished
+                ? End.ROLLBACK
+                : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : End.BUSINESS_EXCEPTION, transaction);
     }
 
     /** Without a stop, the child may have interrupted itself, so such a run is retried only once. */
@@ -176,12 +178,15 @@ refused || (failure != null && keepsItsClass(failure)),
     /** Whether the application has chosen an exception as the result, so that its cause does not matter. */
     private boolean isChosen(Work work, Throwable failure) {
         return isListed(failure)
-                || isDeclared(work.method(), failure) || (work.kind().hasCaller() && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
+                || isDeclared(work.method(), failure)
+                || (work.kind().hasCaller()
+                        && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
     }
 
     /** Whether the application has named this exception as a business exception. */
     boolean isListed(Throwable failure) {
-        return failure instanceof ChildReplyException || (child.traits().entity() && ClientErrors.isOne(failure))
+        return failure instanceof ChildReplyException
+                || (child.traits().entity() && ClientErrors.isOne(failure))
                 || (failure instanceof Exception
                         && child.traits()
                                 .isAnswer(
@@ -192,7 +197,10 @@ refused || (failure != null && keepsItsClass(failure)),
 
     /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */
     private boolean isDeclared(@Nullable Method method, Throwable failure) {
-        return child.traits().entity() && method != null && Stream.of(method.getExceptionTypes()).anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
+        return child.traits().entity()
+                && method != null
+                && Stream.of(method.getExceptionTypes())
+                        .anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
     }
 
     /** Whether the caller gets a business exception as itself, although its interface may not declare it. */
@@ -236,6 +244,8 @@ refused || (failure != null && keepsItsClass(failure)),
         if (turn.end() == End.RETRY_LATER && !child.isTransactional() && !hasNewDefaults()) {
             return Warning.RETRY_LATER;
         }
-        return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL ? Warning.CRASH : Warning.NONE;
+        return turn.outcome().instance() == Instance.CRASH || turn.end() == End.SEPARATE_SQL
+                ? Warning.CRASH
+                : Warning.NONE;
     }
 }

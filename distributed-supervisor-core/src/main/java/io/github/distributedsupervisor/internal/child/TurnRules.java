@@ -126,7 +126,8 @@ final class TurnRules {
         return switch (end) {
             case RESULT -> DONE;
             case BUSINESS_EXCEPTION -> message || child.isEntity() ? decide(child, work, End.ROLLBACK) : DONE;
-            case SEPARATE_SQL -> unsaved(Caller.CRASH, afterFault, work.isSent() ? Instance.UNCOUNTED_CRASH : Instance.CRASH);
+            case SEPARATE_SQL ->
+                unsaved(Caller.CRASH, afterFault, work.isSent() ? Instance.UNCOUNTED_CRASH : Instance.CRASH);
             case COMMITTING_EXCEPTION -> message ? decide(child, work, End.ROLLBACK) : DONE;
             case ROLLBACK -> new Outcome(Saved.ANSWER, Caller.OUTCOME, afterRefusal, Instance.NEW_IF_CHANGED);
             case RETRY_LATER -> {

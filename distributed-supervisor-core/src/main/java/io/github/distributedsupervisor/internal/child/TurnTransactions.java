@@ -61,8 +61,8 @@ interface TurnTransactions {
 
     /** See {@code Transactions.refusedSql}. */
     default @Nullable Throwable refusedSql() {
- return null;
- }
+        return null;
+    }
 
     /** Leaves a turn, or {@code onStart}. */
     default void end() {}

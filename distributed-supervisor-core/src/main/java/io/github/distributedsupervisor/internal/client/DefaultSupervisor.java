@@ -137,15 +137,15 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public <T> T entity(Class<T> api, String id) {
- return entity(parts.types().typeWith(api, "entity"), id, api);
- }
+        return entity(parts.types().typeWith(api, "entity"), id, api);
+    }
 
- @Override
+    @Override
     public <T> T existingEntity(Class<T> api, String id) {
- return existingEntity(parts.types().typeWith(api, "existingEntity"), id, api);
- }
+        return existingEntity(parts.types().typeWith(api, "existingEntity"), id, api);
+    }
 
- @Override
+    @Override
     public DurableMessages messages() {
         MessageSender.Parts messages = parts.messages();
         if (messages == null) {

@@ -147,7 +147,8 @@ public final class Claims {
             return;
         }
         long least = SWEEPS_KEPT * context.settings().sweepInterval().toMillis();
-        long idleFrom = context.time().epochMillis() + Math.max(0, least - record.spec().notes().expireMillis());
+        long idleFrom = context.time().epochMillis()
+                + Math.max(0, least - record.spec().notes().expireMillis());
         Consumer<NodeReply> nobody = reply -> {};
         records.read(record.name(), nobody, whole -> {
             if (whole != null && ChildRecord.same(whole, record)) {

@@ -32,6 +32,11 @@ public record ClusterView(
         Map<String, NodeFacts> facts,
         PlacementStrategy strategy) {
 
+    /** Also for a node that is leaving. */
+    public boolean hasType(String node, String type) {
+        return factsOf(node).types() != null && factsOf(node).runs(type);
+    }
+
     NodeFacts factsOf(String node) {
         return facts.getOrDefault(node, NodeFacts.NONE);
     }

@@ -285,8 +285,8 @@ public class ChildHost implements ProcessOwner {
         }
         child.addStartWaiter(replyTo);
         children.catalog.hosts(record);
+        child.failedOverAt = reason == StartReason.FAILOVER ? time.epochMillis() : 0;
         if (reason == StartReason.FAILOVER && record.transactional()) {
-            child.failedOverAt = time.epochMillis();
             parts.node().failedOver(child.name);
         }
         life.start(child);
@@ -432,6 +432,11 @@ public class ChildHost implements ProcessOwner {
             throw new NotCommittedException("this instance has left the node");
         }
         return receivers.receptionOf(child, policies);
+    }
+
+    @Override
+    public void eventCrashed(String name, Throwable thrown) {
+        failedMessages.crashed(name, "has failed in its listener", thrown);
     }
 
     @Override

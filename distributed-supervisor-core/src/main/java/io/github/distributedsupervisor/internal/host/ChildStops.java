@@ -138,7 +138,7 @@ public final class ChildStops {
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
             boolean needsDatabase = child.isTransactional()
-                    || (child.is(Stage.RUNNING) && child.process().isDurable());
+                    || (child.is(Stage.RUNNING) && child.process().needsDatabase());
             String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.host;
 
-import java.util.concurrent.ConcurrentHashMap;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.RestartIntensity;
@@ -17,6 +15,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.state.StateCodec;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -119,9 +119,17 @@ public final class ChildTypes {
     /** The types that may receive durable messages. A factory need not tell its class, and that of a job does not. */
     public Set<String> receivers() {
         Set<String> all = known();
-        all.removeIf(type -> isUrgent(type)
-                || !classOf(type).map(found -> ChildClass.of(found).transactional()).orElse(true));
+        all.removeIf(type -> listenerOf(type) == null
+                && (isUrgent(type)
+                        || !classOf(type)
+                                .map(found -> ChildClass.of(found).transactional())
+                                .orElse(true)));
         return all;
+    }
+
+    /** Null for an ordinary type. */
+    public @Nullable DurableListener listenerOf(String type) {
+        return factories.get(type) instanceof DurableListener.Factory factory ? factory.listener() : null;
     }
 
     /** See {@link ChildFactory#isUrgent}. */
@@ -134,12 +142,19 @@ public final class ChildTypes {
         return Optional.ofNullable(factories.get(type)).flatMap(ChildFactory::childClass);
     }
 
-    /** @param method the one that the application has called, whose other form takes the type */
+    /** An error names the method that the application has called, whose other form takes the type */
     public String typeWith(Class<?> api, String method) {
-        List<String> found = byInterface.computeIfAbsent(api, any -> known().stream().filter(type -> classOf(type).filter(api::isAssignableFrom).isPresent()).toList());
+        List<String> found = byInterface.computeIfAbsent(
+                api,
+                any -> known().stream()
+                        .filter(type ->
+                                classOf(type).filter(api::isAssignableFrom).isPresent())
+                        .toList());
         if (found.size() != 1) {
-            throw new IllegalArgumentException((found.isEmpty() ? "none of the child types " + known() : "each of the child types " + found)
-                    + " of this node implements " + api.getName() + ". Name the type: " + method + "(\"type\", id, " + api.getSimpleName() + ".class)");
+            throw new IllegalArgumentException(
+                    (found.isEmpty() ? "none of the child types " + known() : "each of the child types " + found)
+                            + " of this node implements " + api.getName() + ". Name the type: " + method
+                            + "(\"type\", id, " + api.getSimpleName() + ".class)");
         }
         return found.get(0);
     }

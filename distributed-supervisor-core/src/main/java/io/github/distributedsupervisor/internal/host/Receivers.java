@@ -63,9 +63,15 @@ public final class Receivers {
 
             @Override
             public long millisAfterWake() {
-                boolean cameNow = child.woke(child.process())
+                return followsRest()
+                        ? Receivers.this.millisAfterWake(parts.records().freedBySleep(child.record()))
+                        : 0;
+            }
+
+            @Override
+            public boolean followsRest() {
+                return child.woke(child.process())
                         || child.firstIncarnation == child.process().incarnation();
-                return cameNow ? Receivers.this.millisAfterWake(parts.records().freedBySleep(child.record())) : 0;
             }
 
             @Override

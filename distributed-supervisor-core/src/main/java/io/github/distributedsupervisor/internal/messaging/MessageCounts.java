@@ -1,18 +1,22 @@
 package io.github.distributedsupervisor.internal.messaging;
 
+import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
-/** Counts the durable messages for the meters, and reports those whose type no node has. Used by the sweep, except where noted. */
+/** Counts the durable messages for the meters, and renames or reports those whose type no node has. Used by the sweep, except where noted. */
 public final class MessageCounts {
 
     private static final Logger LOG = LogText.logger(MessageCounts.class);
@@ -62,11 +66,32 @@ public final class MessageCounts {
             Map<String, MessageBacklog> byType = parts.table().backlog(time.epochMillis());
             recent = sum(byType.values());
             reported.retainAll(byType.keySet());
-            byType.forEach(this::reportIfUnknown);
+            byType.forEach((type, backlog) -> successorOf(type)
+                    .ifPresentOrElse(name -> rename(type, name), () -> reportIfUnknown(type, backlog)));
         } finally {
             long now = time.millis();
             dueAtMillis =
                     now + Math.max(parts.context().settings().sweepInterval().toMillis() / 2, PAUSES * (now - began));
+        }
+    }
+
+    private Optional<String> successorOf(String former) {
+        return parts.types().known().stream()
+                .filter(type -> {
+                    DurableListener listener = parts.types().listenerOf(type);
+                    return listener != null && listener.names().indexOf(former) > 0;
+                })
+                .findFirst();
+    }
+
+    /** Not while the child of the former name runs, which would then share its events with the new one. */
+    private void rename(String former, String name) {
+        NodeDirectory directory = parts.context().directory();
+        ClusterView view = directory.view();
+        if (directory.members().stream().noneMatch(node -> view.hasType(node, former))
+                && !parts.table().pausedTypes().contains(former)) {
+            inBatches(() ->
+                    parts.table().events().rename(former + ":" + DurableListener.ID, name + ":" + DurableListener.ID));
         }
     }
 
@@ -89,8 +114,12 @@ public final class MessageCounts {
                     backlog.due(),
                     cause);
         }
+        inBatches(() -> parts.table().explain(type, cause));
+    }
+
+    private static void inBatches(BooleanSupplier statement) {
         int batches = 0;
-        while (batches < MOST_BATCHES && parts.table().explain(type, cause)) {
+        while (batches < MOST_BATCHES && statement.getAsBoolean()) {
             batches++;
         }
     }

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
@@ -24,7 +25,10 @@ public record MessageParts(NodeContext context, MessageTable table, ChildHost ho
 
     /** Runs user code. */
     public FailedMessage describe(StoredMessage message, MessageFailure failure) {
-        return MessageContent.describe(message, failure, types.codec(), types.classOfEntity(message.receiver()));
+        DurableListener listener = types.listenerOf(MessageTable.typeOf(message.receiver()));
+        return listener != null
+                ? MessageContent.describeEvent(message, failure, types.codec(), listener)
+                : MessageContent.describe(message, failure, types.codec(), types.classOfEntity(message.receiver()));
     }
 
     /** Saves and reports a failure. Blocks. */

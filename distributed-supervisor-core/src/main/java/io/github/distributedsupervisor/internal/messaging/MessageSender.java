@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -32,7 +33,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
-public record MessageSender(Parts parts, Duration delay) implements DurableMessages {
+public record MessageSender(Parts parts, Duration delay) implements DurableMessages, DurableListener.Publisher {
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
@@ -47,17 +48,17 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             PostOffice office) {}
 
     @Override
-        public <T> T to(Class<T> api, String id) {
- return to(parts.types().typeWith(api, "to"), id, api);
- }
+    public <T> T to(Class<T> api, String id) {
+        return to(parts.types().typeWith(api, "to"), id, api);
+    }
 
- @Override
+    @Override
     public <T> T toExisting(Class<T> api, String id) {
- return toExisting(parts.types().typeWith(api, "toExisting"), id, api);
- }
+        return toExisting(parts.types().typeWith(api, "toExisting"), id, api);
+    }
 
- @Override
-public DurableMessages after(Duration newDelay) {
+    @Override
+    public DurableMessages after(Duration newDelay) {
         if (newDelay.isNegative() || newDelay.compareTo(LONGEST_DELAY) > 0) {
             throw new IllegalArgumentException(
                     "the delay of a message must be from zero to 100 years, but is " + newDelay);
@@ -73,6 +74,11 @@ public DurableMessages after(Duration newDelay) {
     @Override
     public <T> T toExisting(String type, String id, Class<T> api) {
         return proxy(type, id, api, false);
+    }
+
+    @Override
+    public void publish(String listener, Method method, Object event) {
+        send(listener + ":" + DurableListener.ID, method, new Object[] {event}, null);
     }
 
     private <T> T proxy(String type, String id, Class<T> api, boolean creates) {
@@ -114,11 +120,16 @@ public DurableMessages after(Duration newDelay) {
                     "nothing was sent, because no node knows the child type '" + type + "'; this one knows "
                             + parts.types().known());
         }
+        if (parts.types().listenerOf(type) != null) {
+            throw new IllegalArgumentException(
+                    "'" + type + "' is a durable listener, which gets no messages. Publish an event instead");
+        }
         parts.types().classOf(type).ifPresent(receiver -> {
             if (!ChildClass.of(receiver).transactional()) {
-                throw new IllegalArgumentException("children of the type '" + type
-                        + "' cannot receive durable messages, because " + receiver.getName()
-                        + " is not transactional. Annotate it with @SupervisedEntity or @Durable(transactional = true)");
+                throw new IllegalArgumentException(
+                        "children of the type '" + type
+                                + "' cannot receive durable messages, because " + receiver.getName()
+                                + " is not transactional. Annotate it with @SupervisedEntity or @Durable(transactional = true)");
             }
             if (!api.isAssignableFrom(receiver)) {
                 throw new IllegalArgumentException(

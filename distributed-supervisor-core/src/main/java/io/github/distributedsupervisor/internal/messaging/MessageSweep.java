@@ -28,6 +28,7 @@ public final class MessageSweep {
     private static final int PAGE = 2 * MessageDispatcher.LONG_QUEUE;
     private static final long NEXT_PAGE_MILLIS = 50;
 
+    private final MessageParts parts;
     private final NodeContext context;
     private final MessageTable table;
     private final MessageDispatcher dispatcher;
@@ -46,6 +47,7 @@ public final class MessageSweep {
 
     MessageSweep(MessageParts parts, MessageDispatcher dispatcher, MessageCounts counts, WaitingMessages waiting) {
         this.waiting = waiting;
+        this.parts = parts;
         this.context = parts.context();
         this.table = parts.table();
         this.dispatcher = dispatcher;
@@ -143,7 +145,7 @@ public final class MessageSweep {
         List<MessageTable.Head> heads =
                 page.stream().filter(head -> head.receiver().startsWith(prefix)).toList();
         List<String> due = heads.stream()
-                .filter(head -> head.retryAt() <= now)
+                .filter(head -> head.retryAt() <= now || parts.types().listenerOf(type) != null)
                 .map(MessageTable.Head::receiver)
                 .toList();
         shareOf(type, due).forEach(dispatcher::found);

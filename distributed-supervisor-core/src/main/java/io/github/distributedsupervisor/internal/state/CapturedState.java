@@ -1,9 +1,6 @@
 package io.github.distributedsupervisor.internal.state;
 
 import io.github.distributedsupervisor.EntityChild;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.TypeVariable;
-
 import io.github.distributedsupervisor.SavedObject;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
@@ -12,7 +9,9 @@ import io.github.distributedsupervisor.internal.state.StateCodec.Decoded;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -42,9 +41,9 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
         @Override
         protected Type computeValue(Class<?> child) {
             for (Class<?> each = child; each != null; each = each.getSuperclass()) {
- if (each == EntityChild.class) {
- return argumentOf(child, each.getTypeParameters()[0]);
- }
+                if (each == EntityChild.class) {
+                    return argumentOf(child, each.getTypeParameters()[0]);
+                }
                 List<Method> methods = Stream.of(each.getDeclaredMethods())
                         .filter(method -> method.getName().equals("restoreState") && !method.isBridge())
                         .toList();
@@ -61,8 +60,10 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     /** What a class has put in the place of a type parameter of a superclass. */
     private static Type argumentOf(Class<?> child, TypeVariable<?> parameter) {
         for (Class<?> each = child; each != null; each = each.getSuperclass()) {
-            if (each.getGenericSuperclass() instanceof ParameterizedType parent && parent.getRawType().equals(parameter.getGenericDeclaration())) {
-                int position = Arrays.asList(parameter.getGenericDeclaration().getTypeParameters()).indexOf(parameter);
+            if (each.getGenericSuperclass() instanceof ParameterizedType parent
+                    && parent.getRawType().equals(parameter.getGenericDeclaration())) {
+                int position = Arrays.asList(parameter.getGenericDeclaration().getTypeParameters())
+                        .indexOf(parameter);
                 Type argument = parent.getActualTypeArguments()[position];
                 return argument instanceof TypeVariable<?> passedOn ? argumentOf(child, passedOn) : argument;
             }

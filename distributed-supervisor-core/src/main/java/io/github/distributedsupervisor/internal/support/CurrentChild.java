@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.support;
 
 import io.github.distributedsupervisor.ChildContext;
-
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +106,7 @@ public final class CurrentChild {
     }
 
     public void leave() {
- ofNew = null;
+        ofNew = null;
         name = "";
         callers = List.of();
     }

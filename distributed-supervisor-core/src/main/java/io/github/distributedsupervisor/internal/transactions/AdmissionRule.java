@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class AdmissionRule<T> {
 
     /**
+     * The numbers of places.
+     *
      * @param shared how many places all groups may hold together
      * @param ofGroup how many one group may hold
      * @param reserve how many more than the shared ones may be held when a group has got its first

@@ -17,10 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param entity whether it has the rules of {@link SupervisedEntity}
  * @param answers the names of the classes that it lists as business exceptions
  */
-public record ChildClass(Declared declared, boolean entity, boolean reentrant, Set<String> answers, boolean durable, boolean transactional, boolean fastFailover) {
+public record ChildClass(
+        Declared declared,
+        boolean entity,
+        boolean reentrant,
+        Set<String> answers,
+        boolean durable,
+        boolean transactional,
+        boolean fastFailover) {
 
     /** For a class without annotations. */
-    public static final ChildClass PLAIN = new ChildClass(new Declared("", "", false, "", ""), false, false, Set.of(), false, false, false);
+    public static final ChildClass PLAIN =
+            new ChildClass(new Declared("", "", false, "", ""), false, false, Set.of(), false, false, false);
 
     private static final ClassValue<ChildClass> CACHE = new ClassValue<>() {
         @Override
@@ -29,8 +37,9 @@ public record ChildClass(Declared declared, boolean entity, boolean reentrant, S
         }
     };
 
-    /** @param annotation as error messages name it; empty if the class itself has none */
-    public record Declared(String annotation, String type, boolean onDemand, String passivateAfter, String expireAfter) {}
+    /** The annotation is written as error messages name it, and is empty if the class itself has none */
+    public record Declared(
+            String annotation, String type, boolean onDemand, String passivateAfter, String expireAfter) {}
 
     public static ChildClass of(Class<?> type) {
         return CACHE.get(type);
@@ -51,24 +60,42 @@ public record ChildClass(Declared declared, boolean entity, boolean reentrant, S
         SupervisedEntity entity = type.getAnnotation(SupervisedEntity.class);
         if (entity != null) {
             check(type, entity);
-            Declared declared = new Declared("@SupervisedEntity", entity.value(), true, entity.passivateAfter(), entity.expireAfter());
-            return new ChildClass(declared, true, false, namesOf(entity.answers()), true, entity.transactional(), entity.fastFailover());
+            Declared declared = new Declared(
+                    "@SupervisedEntity", entity.value(), true, entity.passivateAfter(), entity.expireAfter());
+            return new ChildClass(
+                    declared,
+                    true,
+                    false,
+                    namesOf(entity.answers()),
+                    true,
+                    entity.transactional(),
+                    entity.fastFailover());
         }
         if (child != null) {
             String name = child.value().isBlank() ? type.getName() : child.value();
-            Declared declared = new Declared("@SupervisedChild", name, child.onDemand(), child.passivateAfter(), child.expireAfter());
+            Declared declared = new Declared(
+                    "@SupervisedChild", name, child.onDemand(), child.passivateAfter(), child.expireAfter());
             return new ChildClass(declared, false, child.reentrant(), namesOf(child.answers()), false, false, false);
         }
-        return new ChildClass(new Declared("", type.getName(), false, "", ""), parent.entity, parent.reentrant, parent.answers, false, false, false);
+        return new ChildClass(
+                new Declared("", type.getName(), false, "", ""),
+                parent.entity,
+                parent.reentrant,
+                parent.answers,
+                false,
+                false,
+                false);
     }
 
     private static void check(Class<?> type, SupervisedEntity entity) {
         String subject = type.getName() + " has @SupervisedEntity";
         if (type.isAnnotationPresent(SupervisedChild.class) || type.getDeclaredAnnotation(Durable.class) != null) {
-            throw new IllegalArgumentException(subject + ", which replaces @SupervisedChild and @Durable. Remove those");
+            throw new IllegalArgumentException(
+                    subject + ", which replaces @SupervisedChild and @Durable. Remove those");
         }
         if (!entity.transactional() && !Stateful.class.isAssignableFrom(type)) {
-            throw new IllegalArgumentException(subject + " with transactional = false, but no state to save. Extend EntityChild");
+            throw new IllegalArgumentException(
+                    subject + " with transactional = false, but no state to save. Extend EntityChild");
         }
         try {
             EntityName.of(entity.value(), "1");
@@ -82,12 +109,21 @@ public record ChildClass(Declared declared, boolean entity, boolean reentrant, S
     }
 
     private ChildClass with(boolean alsoDurable, boolean alsoTransactional, boolean alsoFast) {
-        return new ChildClass(declared, entity, reentrant, answers, durable || alsoDurable, transactional || alsoTransactional, fastFailover || alsoFast);
+        return new ChildClass(
+                declared,
+                entity,
+                reentrant,
+                answers,
+                durable || alsoDurable,
+                transactional || alsoTransactional,
+                fastFailover || alsoFast);
     }
 
     /** Why the turns of a transactional child of this class cannot be atomic; null when its annotations allow it. */
     public static @Nullable String whyNotAtomic(Class<?> type) {
-        return of(type).reentrant ? type.getName() + " is transactional and reentrant, but a transaction holds one turn at a time" : null;
+        return of(type).reentrant
+                ? type.getName() + " is transactional and reentrant, but a transaction holds one turn at a time"
+                : null;
     }
 
     /** Whether the class of an exception or one of its superclasses is in one of the three sets. */

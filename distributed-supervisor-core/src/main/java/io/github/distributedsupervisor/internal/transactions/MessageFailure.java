@@ -22,6 +22,11 @@ public record MessageFailure(int attempts, long retryAt, String cause) {
         return new MessageFailure(message.attempts() + 1, REFUSED, cause);
     }
 
+    /** For an event, which waits for its retry like a delayed message; 0 when it is due. */
+    public long dueAt(long now) {
+        return retryAt == REFUSED || retryAt > now ? retryAt : 0;
+    }
+
     public Status status() {
         return retryAt == REFUSED ? Status.REFUSED : retryAt == NEVER ? Status.DEAD_LETTER : Status.RETRYING;
     }

@@ -54,6 +54,9 @@ public interface MessageTable {
     /** Does not block. */
     MessagePolicies policies();
 
+    /** Does not block. */
+    EventRows events();
+
     /**
      * Inserts a message in the transaction of this thread. Returns false when there is none, and throws an exception when
      * the message could not commit with it.
@@ -106,7 +109,7 @@ public interface MessageTable {
     /** By type. */
     Map<String, MessageBacklog> backlog(long now);
 
-    /** @param type null for all */
+    /** Of one type, or of all for null. */
     List<StoredMessage> failed(@Nullable String type, Position after, int limit);
 
     /**

@@ -44,9 +44,9 @@ public final class Permits {
         return settings.virtualThreads() ? Integer.MAX_VALUE : Math.max(1, settings.childThreads() / 2);
     }
 
-    /** @param granted hears of the end of a wait, on the thread that has released another permit. It must not block */
-    public Permit permit(String group, Consumer<Permit> granted) {
-        return new Permit(group, granted);
+    /** The listener hears of the end of a wait, on the thread that has released another permit. It must not block */
+    public Permit permit(String group, Consumer<Permit> listener) {
+        return new Permit(group, listener);
     }
 
     public synchronized int waiting(String group) {

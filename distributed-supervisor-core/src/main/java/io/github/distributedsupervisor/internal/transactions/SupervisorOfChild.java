@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.transactions;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
-import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -35,17 +34,17 @@ public final class SupervisorOfChild {
     private record Messages(DurableMessages messages, String child) implements DurableMessages {
 
         @Override
-            public <T> T to(Class<T> api, String id) {
- return inTurn(messages.to(api, id), api);
- }
+        public <T> T to(Class<T> api, String id) {
+            return inTurn(messages.to(api, id), api);
+        }
 
- @Override
-    public <T> T toExisting(Class<T> api, String id) {
- return inTurn(messages.toExisting(api, id), api);
- }
+        @Override
+        public <T> T toExisting(Class<T> api, String id) {
+            return inTurn(messages.toExisting(api, id), api);
+        }
 
- @Override
-public DurableMessages after(Duration delay) {
+        @Override
+        public DurableMessages after(Duration delay) {
             return new Messages(messages.after(delay), child);
         }
 
@@ -64,7 +63,8 @@ public DurableMessages after(Duration delay) {
                 if (method.getDeclaringClass() != Object.class
                         && !CurrentChild.name().equals(child)) {
                     throw new IllegalStateException(
-                            "child '" + child + "' cannot send a durable message for " + method.getName() + " from outside its turn, on the thread "
+                            "child '" + child + "' cannot send a durable message for " + method.getName()
+                                    + " from outside its turn, on the thread "
                                     + Thread.currentThread().getName()
                                     + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");
                 }

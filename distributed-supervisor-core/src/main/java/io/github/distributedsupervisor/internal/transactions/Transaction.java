@@ -33,6 +33,9 @@ public interface Transaction {
         throw new UnsupportedOperationException("this database has no durable messages");
     }
 
+    /** Takes the place of {@link #write} for a listener, which has no state. */
+    default void writeWithoutRow(String child) {}
+
     /** Throws an exception unless it has called both steps. */
     void commit(Steps steps);
 

@@ -78,8 +78,8 @@ public interface Transactions {
 
     /** What the current {@link #watch} has thrown at the SQL of an entity; null for nothing. */
     default @Nullable SeparateSqlException refusedSql() {
- return null;
- }
+        return null;
+    }
 
     /** Lets this thread read the last commits, and no replica or cache, until the result is run. */
     default Runnable readLatest(String child) {

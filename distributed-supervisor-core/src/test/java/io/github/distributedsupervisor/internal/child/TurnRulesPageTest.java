@@ -26,8 +26,7 @@ class TurnRulesPageTest {
     private record Row(String end, String place, String saved, String caller, String retried, String instance) {
 
         boolean fits(ChildKind child, WorkKind work, End given) {
-            return end.equals(textOf(given))
-                    && (place.isEmpty() || isFor(child) || names(place, work));
+            return end.equals(textOf(given)) && (place.isEmpty() || isFor(child) || names(place, work));
         }
 
         private boolean isFor(ChildKind child) {
@@ -108,8 +107,8 @@ class TurnRulesPageTest {
         return switch (end) {
             case RESULT -> "a result";
             case BUSINESS_EXCEPTION -> "a business exception";
-case COMMITTING_EXCEPTION -> "a business exception that Spring commits";
- case SEPARATE_SQL -> "SQL of a `@SupervisedEntity` without `@Transactional`";
+            case COMMITTING_EXCEPTION -> "a business exception that Spring commits";
+            case SEPARATE_SQL -> "SQL of a `@SupervisedEntity` without `@Transactional`";
             case ROLLBACK -> "a rollback";
             case RETRY_LATER -> "`RetryLaterException`";
             case CRASH -> "a crash";

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.simulation.SimulatedMessages.Rule;
+import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -103,6 +104,11 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
 
     @Override
     public void deleteOwn(Map<UUID, String> ended) {}
+
+    @Override
+    public EventRows events() {
+        throw new UnsupportedOperationException("there is no listener");
+    }
 
     @Override
     public Set<String> pausedTypes() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
@@ -72,7 +73,8 @@ final class ChildListeners implements ChildFeature, EventListenerFactory, SmartI
     @Override
     public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
         if (!Child.class.isAssignableFrom(type) || !beanFactory.isPrototype(beanName)) {
-            return usualFactoryOf(method).createApplicationListener(beanName, type, method);
+            return usualFactoryOf(AopUtils.getMostSpecificMethod(method, type))
+                    .createApplicationListener(beanName, type, method);
         }
         ChildAudience audience = audienceOf(beanName);
         return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)

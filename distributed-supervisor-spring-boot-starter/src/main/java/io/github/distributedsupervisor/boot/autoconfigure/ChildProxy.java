@@ -67,7 +67,8 @@ final class ChildProxy implements MethodInterceptor {
 
     /** Changes the interceptors of a child. Does nothing if it is no proxy, or one that cannot be changed. */
     static void fit(Child child) {
-        if (child instanceof Advised && ChildClass.of(AopProxyUtils.ultimateTargetClass(child)).transactional()) {
+        if (child instanceof Advised
+                && ChildClass.of(AopProxyUtils.ultimateTargetClass(child)).transactional()) {
             TurnInterceptor.addTo(child);
         }
         Advised innermost = null;

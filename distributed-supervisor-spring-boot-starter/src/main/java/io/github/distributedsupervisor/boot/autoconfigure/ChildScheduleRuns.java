@@ -183,7 +183,7 @@ final class ChildScheduleRuns {
             throw failure;
         }
         ChildClass type = ChildClass.of(AopProxyUtils.ultimateTargetClass(child));
- if (type.transactional() || type.entity()) {
+        if (type.transactional() || type.entity()) {
             ChildReplyException answer = new ChildReplyException("the run of " + describe() + " has failed");
             answer.initCause(failure);
             throw answer;

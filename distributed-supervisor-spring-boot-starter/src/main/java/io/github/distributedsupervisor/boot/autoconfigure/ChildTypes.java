@@ -1,12 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
-import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +97,7 @@ final class ChildTypes {
 
     private static void refuse(String beanName, Class<?> type) {
         String annotation = ChildClass.of(type).declared().annotation();
- String remedy = !annotation.isEmpty()
+        String remedy = !annotation.isEmpty()
                 ? "Remove @Component or the @Bean method, since " + annotation + " is enough, or add"
                 : "Put @SupervisedChild instead of @Component on the class, or add";
         throw new InvalidSupervisorSetupException(

@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import io.github.distributedsupervisor.ChildSpec;
-import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +25,7 @@ record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
     private Optional<Duration> read(
             String attribute, Function<ChildClass.Declared, String> value, BiConsumer<ChildSpec, Duration> check) {
         ChildClass.Declared declared = ChildClass.of(childClass).declared();
- String written = value.apply(declared);
+        String written = value.apply(declared);
         try {
             String text = Objects.toString(placeholders.resolveStringValue(written), "")
                     .strip();

@@ -49,8 +49,8 @@ final class MethodTransaction {
         if (committed && returned) {
             child.failedAfterCommit(failure);
         } else if (committed) {
- child.committedDespite(failure);
- } else if (returned || isFailedCommit(failure)) {
+            child.committedDespite(failure);
+        } else if (returned || isFailedCommit(failure)) {
             child.commitFailed(failure);
         }
     }

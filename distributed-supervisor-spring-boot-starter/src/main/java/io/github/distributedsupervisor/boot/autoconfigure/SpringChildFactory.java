@@ -123,7 +123,8 @@ final class SpringChildFactory implements ChildFactory {
         ChildCreators.Choice choice = creators.choose(arguments);
         @Nullable Object[] all = parameters.fill(choice, arguments);
         for (int i = 0; i < all.length; i++) {
-            if (all[i] instanceof DistributedSupervisor supervisor && ChildClass.of(childClass).durable()) {
+            if (all[i] instanceof DistributedSupervisor supervisor
+                    && ChildClass.of(childClass).durable()) {
                 all[i] = SupervisorOfChild.ofCurrent(supervisor);
             }
         }

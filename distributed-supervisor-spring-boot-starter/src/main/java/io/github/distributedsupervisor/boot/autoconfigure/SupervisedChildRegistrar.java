@@ -1,11 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
-import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +45,7 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
         ClassPathScanningCandidateComponentProvider scanner = new Scanner(environment);
         scanner.setResourceLoader(resourceLoader);
         scanner.addIncludeFilter(new AnnotationTypeFilter(SupervisedChild.class, false));
- scanner.addIncludeFilter(new AnnotationTypeFilter(SupervisedEntity.class, false));
+        scanner.addIncludeFilter(new AnnotationTypeFilter(SupervisedEntity.class, false));
         Set<String> known = classesOfBeans(registry);
         List<String> packages = AutoConfigurationPackages.get(beanFactory);
         for (String basePackage : packages) {
@@ -71,7 +70,11 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
             if (!definition.getMetadata().isIndependent()) {
                 throw new InvalidSupervisorSetupException(
                         "The class " + definition.getBeanClassName()
-                                + " has @Supervised" + (definition.getMetadata().hasAnnotation(SupervisedEntity.class.getName()) ? "Entity" : "Child") + " but is an inner class: it cannot be made without an object of"
+                                + " has @Supervised"
+                                + (definition.getMetadata().hasAnnotation(SupervisedEntity.class.getName())
+                                        ? "Entity"
+                                        : "Child")
+                                + " but is an inner class: it cannot be made without an object of"
                                 + " the class around it.",
                         "Make the class static, or move it into a file of its own.");
             }
@@ -83,8 +86,9 @@ final class SupervisedChildRegistrar implements BeanDefinitionRegistryPostProces
         Class<?> type = ClassUtils.resolveClassName(className, resourceLoader.getClassLoader());
         if (!Child.class.isAssignableFrom(type)) {
             throw new InvalidSupervisorSetupException(
-                    "The class " + className + " has " + ChildClass.of(type).declared().annotation() + " but does not implement " + Child.class.getName()
-                            + ".",
+                    "The class " + className + " has "
+                            + ChildClass.of(type).declared().annotation() + " but does not implement "
+                            + Child.class.getName() + ".",
                     "Let the class implement Child or extend EntityChild, or remove the annotation.");
         }
         candidate.setScope(BeanDefinition.SCOPE_PROTOTYPE);

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -87,6 +88,7 @@ class SupervisorFactory {
         IgnoredProperties.warn(environment, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
         ImplausibleValues.warn(environment);
         DistributedSupervisor supervisor = create(first.name(), first);
+        beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(each -> each.publishTo(supervisor));
         HazelcastMember.tellIfAlone(beanFactory.getBean(HazelcastInstance.class));
         return supervisor;
     }
@@ -121,10 +123,15 @@ class SupervisorFactory {
                     "Correct the properties that begin with 'distributed-supervisor.'.",
                     e);
         }
-        ChildTypes.find(beanFactory).registerWith(builder);
+        ChildTypes types = ChildTypes.find(beanFactory);
+        types.registerWith(builder);
         calls.apply(builder, properties);
         if (!first.supervisors().containsKey(name)) {
             oncePerCluster().ifAvailable(once -> once.registerWith(builder));
+            beanFactory
+                    .getBeanProvider(DurableListeners.class)
+                    .ifAvailable(each -> each.registerWith(
+                            builder, properties, types.byType().keySet()));
         }
         ChildStore store =
                 stores == null ? null : stores.storeOf(hazelcast.getConfig().getClusterName(), name);

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
@@ -63,6 +64,13 @@ final class TransactionalChildren {
                 .getBeanProvider(OncePerClusterBeans.class)
                 .ifAvailable(once -> once.forEachTransactional((type, method) ->
                         methods.apply(type.getName() + "." + method.getName()).checkJob(type, method)));
+        beanFactory.getBeanProvider(DurableListeners.class).stream()
+                .flatMap(listeners -> listeners.all().stream())
+                .forEach(listener -> {
+                    methods.apply("The child of the durable listener " + listener)
+                            .checkListener(listener.beanClass(), listener.method());
+                    listener.bean(); // its proxy must not change while it is used
+                });
     }
 
     private static TransactionalMethods withoutTable(

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.Child;
@@ -8,6 +9,9 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.autoconfigure.annotated.Greeting;
+import io.github.distributedsupervisor.boot.market.Cart;
+import io.github.distributedsupervisor.boot.market.Listeners;
+import io.github.distributedsupervisor.boot.market.Orders;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.once.OncePerClusterAutoConfiguration;
 import java.io.ByteArrayOutputStream;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -36,15 +41,23 @@ import org.springframework.aot.AotDetector;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.GeneratedFiles.Kind;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.context.support.GenericApplicationContext;
@@ -77,33 +90,46 @@ class AheadOfTimeTest {
 
     @Test
     void beanMethodsCreateChildrenAfterAotCompilation() throws Exception {
+        RuntimeHints hints = compileAndRun(Application.class, AheadOfTimeTest::configure, "run");
+
+        assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(Application.class, "guide"))
+                .accepts(hints);
+        assertThat(RuntimeHintsPredicates.proxies().forInterfaces(Guided.class)).accepts(hints);
+    }
+
+    @Test
+    void anEntityAndADurableListenerWorkAfterAotCompilation() throws Exception {
+        RuntimeHints hints = compileAndRun(WithEntities.class, AheadOfTimeTest::configureDatabase, "runEntities");
+
+        assertThat(RuntimeHintsPredicates.proxies().forInterfaces(Cart.class)).accepts(hints);
+    }
+
+    private RuntimeHints compileAndRun(
+            Class<?> application, Consumer<GenericApplicationContext> configure, String check) throws Exception {
         InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
         DefaultGenerationContext generation = generationInto(files);
         String initializer;
         try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-            configure(context);
-            context.register(Application.class);
+            configure.accept(context);
+            context.register(application);
             initializer = new ApplicationContextAotGenerator()
                     .processAheadOfTime(context, generation)
                     .canonicalName();
         }
         generation.writeGeneratedContent();
-        assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(Application.class, "guide"))
-                .accepts(generation.getRuntimeHints());
-        assertThat(RuntimeHintsPredicates.proxies().forInterfaces(Guided.class)).accepts(generation.getRuntimeHints());
-
         compile(files);
 
         // generated code uses package-private members, so one class loader must load all classes
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
             Thread.currentThread().setContextClassLoader(loader);
-            Method run = loader.loadClass(AheadOfTimeTest.class.getName()).getDeclaredMethod("run", String.class);
+            Method run = loader.loadClass(AheadOfTimeTest.class.getName()).getDeclaredMethod(check, String.class);
             run.setAccessible(true);
             run.invoke(null, initializer);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
+        return generation.getRuntimeHints();
     }
 
     private void compile(InMemoryGeneratedFiles files) throws IOException {
@@ -134,17 +160,61 @@ class AheadOfTimeTest {
         return urls.toArray(URL[]::new);
     }
 
+    @SuppressWarnings("unchecked")
+    private static GenericApplicationContext start(String initializer, Consumer<GenericApplicationContext> configure)
+            throws Exception {
+        SpringProperties.setFlag(AotDetector.AOT_ENABLED);
+        GenericApplicationContext context = new GenericApplicationContext();
+        configure.accept(context);
+        ((ApplicationContextInitializer<GenericApplicationContext>)
+                        Class.forName(initializer).getDeclaredConstructor().newInstance())
+                .initialize(context);
+        context.refresh();
+        return context;
+    }
+
+    /** Called like {@link #run}. */
+    static void runEntities(String name) throws Exception {
+        try (GenericApplicationContext context = start(name, AheadOfTimeTest::configureDatabase)) {
+            Cart cart = context.getBean(DistributedSupervisor.class).entity(Cart.class, "7");
+
+            assertThatThrownBy(() -> cart.addInTransaction("a", "declared")).isInstanceOf(Cart.SoldOut.class);
+            cart.addInTransaction("b", "sql");
+
+            assertThat(cart.summary()).isEqualTo("sql");
+            await().until(() -> context.getBean(Orders.class).count("booked 7") == 1);
+        }
+    }
+
+    private static void configureDatabase(GenericApplicationContext context) {
+        TestPropertyValues.of(Stream.of(
+                                "defaults=v0.5",
+                                "cluster.type=database",
+                                "cluster.records=database",
+                                "store.type=jdbc",
+                                "cluster.name=" + UUID.randomUUID())
+                        .map(each -> "distributed-supervisor." + each))
+                .applyTo(context);
+    }
+
+    @AutoConfigurationPackage(basePackageClasses = Cart.class)
+    @Import({Orders.class, Listeners.class})
+    @ImportAutoConfiguration({
+        DataSourceAutoConfiguration.class,
+        JdbcTemplateAutoConfiguration.class,
+        DataSourceTransactionManagerAutoConfiguration.class,
+        TransactionAutoConfiguration.class,
+        SupervisorHazelcastAutoConfiguration.class,
+        HazelcastAutoConfiguration.class,
+        SupervisorStoreAutoConfiguration.class,
+        SupervisorAutoConfiguration.class,
+        DurableListenerAutoConfiguration.class
+    })
+    static class WithEntities {}
+
     /** Called by reflection, in the new class loader. */
     static void run(String name) throws Exception {
-        SpringProperties.setFlag(AotDetector.AOT_ENABLED);
-        Object made = Class.forName(name).getDeclaredConstructor().newInstance();
-        @SuppressWarnings("unchecked")
-        ApplicationContextInitializer<GenericApplicationContext> initializer =
-                (ApplicationContextInitializer<GenericApplicationContext>) made;
-        try (GenericApplicationContext context = new GenericApplicationContext()) {
-            configure(context);
-            initializer.initialize(context);
-            context.refresh();
+        try (GenericApplicationContext context = start(name, AheadOfTimeTest::configure)) {
             DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
             ChildSpec guide = ChildSpec.of("guide");
             supervisor.startChild(guide.name("started").args("Bob", Duration.ofMinutes(3)));

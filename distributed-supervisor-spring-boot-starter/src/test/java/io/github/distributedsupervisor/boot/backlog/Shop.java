@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.boot.DurableEventListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,13 @@ class Shop {
 
     @SupervisedChild(value = "text-message", onDemand = true)
     static class TextChild extends MailChild {}
+
+    record Letter(String address) {}
+
+    @DurableEventListener("post")
+    void on(Letter letter) {
+        provider.accept("", letter.address());
+    }
 
     record Saved(long balance, String ballast) {}
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
@@ -48,6 +48,7 @@ class SmallHeapIT {
         NOTHING,
         WAKE_SLEEPERS,
         SEND_POISON,
+        PUBLISH_POISON,
         PAUSE_AND_DIE,
         RESUME
     }
@@ -67,13 +68,14 @@ class SmallHeapIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aMessageThatKillsItsNodesBecomesADeadLetterAndItsNeighboursArrive(int replicas) throws IOException {
+    @CsvSource({"1, SEND_POISON, mail:poison", "2, SEND_POISON, mail:poison", "2, PUBLISH_POISON, post:events"})
+    void aMessageThatKillsItsNodesBecomesADeadLetterAndItsNeighboursArrive(int replicas, Job job, String receiver)
+            throws IOException {
         if (replicas == 2) {
             nodes.add(start(Job.NOTHING));
             awaitLog(Job.NOTHING, log -> log.contains(DONE));
         }
-        nodes.add(start(Job.SEND_POISON));
+        nodes.add(start(job));
 
         awaitLog(
                 Job.NOTHING,
@@ -85,7 +87,7 @@ class SmallHeapIT {
         assertThat(log().lines().filter(line -> line.contains("is a dead letter")))
                 .singleElement()
                 .asString()
-                .contains("mail:poison", "send(", "its node has failed 3 of 3 times");
+                .contains(receiver, "its node has failed 3 of 3 times");
     }
 
     @Test
@@ -130,7 +132,7 @@ class SmallHeapIT {
             ApplicationContext context = new SpringApplicationBuilder(Shop.class)
                     .web(WebApplicationType.NONE)
                     .run(arguments);
-            run(Job.valueOf(arguments[0]), context.getBean(DistributedSupervisor.class));
+            run(Job.valueOf(arguments[0]), context);
             System.out.println(DONE);
             System.in.readAllBytes(); // ends when the process of the test has died
         } catch (RuntimeException | AssertionError e) {
@@ -146,9 +148,12 @@ class SmallHeapIT {
         System.out.println("mailed " + (address.equals("poison") ? address.repeat(100_000_000) : address));
     }
 
-    private static void run(Job job, DistributedSupervisor supervisor) {
-        Consumer<String> mail =
-                address -> supervisor.messages().to("mail", address, Mail.class).send(address);
+    private static void run(Job job, ApplicationContext context) {
+        DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
+        Consumer<String> mail = job == Job.PUBLISH_POISON
+                ? address -> context.publishEvent(new Shop.Letter(address))
+                : address ->
+                        supervisor.messages().to("mail", address, Mail.class).send(address);
         switch (job) {
             case NOTHING -> {}
             case WAKE_SLEEPERS -> {
@@ -162,7 +167,7 @@ class SmallHeapIT {
                 assertThat(supervisor.entity("order", "300", Wallet.class).balance())
                         .isOne();
             }
-            case SEND_POISON -> {
+            case SEND_POISON, PUBLISH_POISON -> {
                 mail.accept("poison");
                 IntStream.range(0, HARMLESS).forEach(i -> mail.accept("harmless-" + i));
             }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.programs;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
 import java.util.concurrent.TimeUnit;
 import org.springframework.context.event.EventListener;
@@ -125,6 +126,40 @@ final class Actors {
     @SupervisedChild(value = "TRANSACTIONAL_PERIODIC", onDemand = true, passivateAfter = "1ms")
     static class TransactionalPeriodicActor extends Periodic {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL_PERIODIC'")
+        @Transactional
+        public void on(Signal signal) throws CheckedException {
+            hear(signal);
+        }
+    }
+
+    @SupervisedEntity(value = "DURABLE_ENTITY", passivateAfter = "1ms", transactional = false)
+    static class DurableEntityActor extends ActorChild {
+        @EventListener(condition = "#a0.type == 'DURABLE_ENTITY'")
+        public void on(Signal signal) throws CheckedException {
+            hear(signal);
+        }
+    }
+
+    @SupervisedEntity(value = "DURABLE_ENTITY_ANNOTATED", passivateAfter = "1ms", transactional = false)
+    static class DurableEntityAnnotatedActor extends Annotated {
+        @EventListener(condition = "#a0.type == 'DURABLE_ENTITY_ANNOTATED'")
+        @Transactional
+        public void on(Signal signal) throws CheckedException {
+            hear(signal);
+        }
+    }
+
+    @SupervisedEntity(value = "TRANSACTIONAL_ENTITY", passivateAfter = "1ms")
+    static class TransactionalEntityActor extends ActorChild {
+        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY'")
+        public void on(Signal signal) throws CheckedException {
+            hear(signal);
+        }
+    }
+
+    @SupervisedEntity(value = "TRANSACTIONAL_ENTITY_ANNOTATED", passivateAfter = "1ms")
+    static class TransactionalEntityAnnotatedActor extends Annotated {
+        @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY_ANNOTATED'")
         @Transactional
         public void on(Signal signal) throws CheckedException {
             hear(signal);

@@ -19,6 +19,8 @@ enum Aspect {
     ROWS,
     /** The durable messages that have taken effect at their receiver. */
     RECEIVED,
+    /** The events that have taken effect at their durable listener. */
+    HEARD,
     /** Whether a subscriber has got the element of the first attempt. */
     ELEMENT_SEEN,
     /** The restarts that count towards a quarantine. */

@@ -82,6 +82,8 @@ final class Attempt {
                 switch (effect) {
                     case SQL -> Stage.insert(jdbc, script.id, Aspect.ROWS, mark);
                     case SEND -> send(mark);
+                    case PUBLISH ->
+                        Listeners.PUBLISHERS.get(jdbc).publishEvent(new Listeners.Happened(script.id, mark));
                     default -> child.accept(effect, mark);
                 }
             }

@@ -20,10 +20,11 @@ enum Check {
     /** A successful program saves the same by calls as by durable messages. */
     BY_MESSAGES;
 
-    private static final List<Aspect> SAVED = List.of(Aspect.STATE, Aspect.REMINDERS, Aspect.ROWS, Aspect.RECEIVED);
+    private static final List<Aspect> SAVED =
+            List.of(Aspect.STATE, Aspect.REMINDERS, Aspect.ROWS, Aspect.RECEIVED, Aspect.HEARD);
 
     static Check of(long seed, Program program) {
-        return switch (program.kind().isJob() ? 0 : Math.floorMod(seed, 16)) {
+        return switch (program.kind().isBean() ? 0 : Math.floorMod(seed, 16)) {
             case 1 -> WITH_REFUSED_CALLS;
             case 2 -> WITH_TRANSACTIONAL;
             case 3 -> BY_MESSAGES;
@@ -94,11 +95,13 @@ enum Check {
     private static Step refusedCall(Kind kind, int id) {
         Step empty = Step.of(id, Work.CALL).with(id % 2 == 0 ? Ending.RETRY_LATER : Ending.LISTED_EXCEPTION);
         Step full = Step.of(id, Work.CALL, Effect.values()).with(empty.ending());
-        full = kind.isTransactional() ? full : full.without(Effect.DELAYED_SEND);
+        full = kind.isTransactional() ? full : full.without(Effect.DELAYED_SEND).without(Effect.PUBLISH);
         if (kind.isTransactional() && kind.isAnnotated()) {
             return full;
         }
-        return kind.isPlain() || empty.ending() != Ending.RETRY_LATER ? empty : full.without(Effect.SQL);
+        return kind.isPlain() || (empty.ending() != Ending.RETRY_LATER && !kind.isEntity())
+                ? empty
+                : full.without(Effect.SQL);
     }
 
     private static Program successful(Program program, Kind kind, UnaryOperator<Step> change) {
@@ -113,6 +116,7 @@ enum Check {
         boolean special = step.work().isMessage() || step.work() == Work.PERIODIC;
         return (special ? by(step, Work.CALL, Work.KEYED_CALL) : step)
                 .without(Effect.SEND)
+                .without(Effect.PUBLISH)
                 .without(Effect.DELAYED_SEND);
     }
 

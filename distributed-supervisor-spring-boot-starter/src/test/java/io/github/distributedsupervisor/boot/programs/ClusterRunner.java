@@ -71,7 +71,9 @@ final class ClusterRunner implements Runner, AutoCloseable {
         List<Map<Aspect, Object>> run = new ArrayList<>();
         try (Subject subject = program.kind().isJob()
                 ? new JobSubject(this, program.kind(), script)
-                : new ChildSubject(this, program.kind(), script)) {
+                : program.kind().isBean()
+                        ? new Listeners.Subject(this, script)
+                        : new ChildSubject(this, program.kind(), script)) {
             for (Step step : program.steps()) {
                 Map<Aspect, Object> seen = new EnumMap<>(Aspect.class);
                 run.add(seen);
@@ -96,6 +98,10 @@ final class ClusterRunner implements Runner, AutoCloseable {
         if (steps.stream().anyMatch(step -> step.has(Effect.SEND))) {
             awaitMessages("receiver:" + script.receiver());
             seen.put(Aspect.RECEIVED, Stage.marks(jdbc, script.id, Aspect.RECEIVED));
+        }
+        if (steps.stream().anyMatch(step -> step.has(Effect.PUBLISH))) {
+            awaitMessages("hearer:events");
+            seen.put(Aspect.HEARD, Stage.marks(jdbc, script.id, Aspect.HEARD));
         }
     }
 

@@ -59,7 +59,7 @@ final class Generator {
         Work work = work(id);
         Set<Effect> effects = EnumSet.noneOf(Effect.class);
         for (Effect effect : work.effects()) {
-            if (random.nextInt(100) < percentOf(effect)) {
+            if (random.nextInt(100) < percentOf(effect) && Program.allows(kind, Step.of(id, work), effect)) {
                 effects.add(effect);
             }
         }
@@ -80,12 +80,11 @@ final class Generator {
         return valid(choices, work -> Step.of(id, work)).work();
     }
 
-    private int percentOf(Effect effect) {
+    private static int percentOf(Effect effect) {
         return switch (effect) {
             case STATE -> 65;
             case SQL -> 45;
-            case SEND, REMINDER, ELEMENT -> 30;
-            case DELAYED_SEND -> kind.isTransactional() ? 30 : 0;
+            case SEND, PUBLISH, DELAYED_SEND, REMINDER, ELEMENT -> 30;
             case TERMINATION -> 10;
         };
     }

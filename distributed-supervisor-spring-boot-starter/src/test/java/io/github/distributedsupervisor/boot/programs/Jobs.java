@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.boot.once.ScheduledRun;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -17,8 +16,6 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A job of each kind. They run only on demand, and one program at a time borrows such a bean. */
 class Jobs {
@@ -55,14 +52,7 @@ class Jobs {
 
     private void attempt() throws CheckedException {
         Script script = Script.RUNNING.get(ScheduledRun.current().orElseThrow().name());
-        AtomicInteger open = script.cue.openTransactions;
-        open.incrementAndGet();
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCompletion(int status) {
-                open.decrementAndGet();
-            }
-        });
+        script.cue.watchTransaction();
         new Attempt(script, jdbc, supervisor.getObject(), (effect, mark) -> {}).run();
     }
 }

@@ -21,6 +21,7 @@ final class Model {
     private final Set<String> reminders = new TreeSet<>();
     private final List<String> rows = new ArrayList<>();
     private final List<String> received = new ArrayList<>();
+    private final List<String> heard = new ArrayList<>();
     private final List<String> delayed = new ArrayList<>();
     private final Map<String, Ending> receipts = new HashMap<>();
     private List<String> saved = List.of();
@@ -59,6 +60,7 @@ final class Model {
         expected.put(Aspect.REMINDERS, List.copyOf(reminders));
         expected.put(Aspect.ROWS, List.copyOf(rows));
         expected.put(Aspect.RECEIVED, List.copyOf(received));
+        expected.put(Aspect.HEARD, List.copyOf(heard));
         expected.put(Aspect.CRASHES, crashes);
         return expected;
     }
@@ -113,6 +115,9 @@ final class Model {
         }
         if (rules.keeps(Effect.DELAYED_SEND)) {
             delayed.add(mark + ".late");
+        }
+        if (rules.keeps(Effect.PUBLISH)) {
+            heard.add(mark);
         }
         if (rules.keeps(Effect.REMINDER)) {
             reminders.add(mark);

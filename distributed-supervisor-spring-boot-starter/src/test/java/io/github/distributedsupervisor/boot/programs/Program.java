@@ -19,8 +19,22 @@ record Program(Kind kind, List<Step> steps) {
         TRANSACTIONAL,
         TRANSACTIONAL_ANNOTATED,
         TRANSACTIONAL_PERIODIC,
+        DURABLE_ENTITY,
+        DURABLE_ENTITY_ANNOTATED,
+        TRANSACTIONAL_ENTITY,
+        TRANSACTIONAL_ENTITY_ANNOTATED,
+        /** Its events are its messages. */
+        TRANSACTIONAL_LISTENER,
         JOB,
         TRANSACTIONAL_JOB;
+
+        boolean isEntity() {
+            return name().contains("ENTITY");
+        }
+
+        boolean isBean() {
+            return isJob() || this == TRANSACTIONAL_LISTENER;
+        }
 
         boolean isPlain() {
             return this == PLAIN || this == PLAIN_ANNOTATED;
@@ -31,7 +45,7 @@ record Program(Kind kind, List<Step> steps) {
         }
 
         boolean isAnnotated() {
-            return this != PLAIN && this != DURABLE && this != TRANSACTIONAL;
+            return this != PLAIN && this != DURABLE && this != TRANSACTIONAL && !name().endsWith("ENTITY");
         }
 
         boolean isPeriodic() {
@@ -49,11 +63,26 @@ record Program(Kind kind, List<Step> steps) {
                 && steps.stream()
                         .allMatch(step ->
                                 allowsWork(step) && allowsCallback(step) && allowsEnding(step) && allowsDelays(step))
-                && steps.stream().allMatch(step -> step.work().effects().containsAll(step.effects()))
+                && steps.stream()
+                        .allMatch(step -> step.effects().stream().allMatch(effect -> allows(kind, step, effect)))
                 && steps.stream().skip(1).noneMatch(step -> step.work() == Work.PERIODIC);
     }
 
+    static boolean allows(Kind kind, Step step, Step.Effect effect) {
+        return step.work().effects().contains(effect)
+                && switch (effect) {
+                    case SEND -> true;
+                    case SQL -> !kind.isEntity() || !kind.isTransactional() || step.hasTransactionIn(kind);
+                    case PUBLISH -> kind.isTransactional() || kind.isJob();
+                    case DELAYED_SEND -> kind.isTransactional() && !kind.isBean();
+                    case STATE, REMINDER, ELEMENT, TERMINATION -> !kind.isBean();
+                };
+    }
+
     private boolean allowsWork(Step step) {
+        if (kind == Kind.TRANSACTIONAL_LISTENER) {
+            return step.work() == Work.MESSAGE && step.then() == Then.STAY;
+        }
         if (kind.isJob()) {
             return step.work() == Work.JOB && (step.then() == Then.STAY || step.then() == Then.MOVE);
         }
@@ -67,8 +96,7 @@ record Program(Kind kind, List<Step> steps) {
     }
 
     private boolean allowsDelays(Step step) {
-        return (kind.isTransactional() && !kind.isJob())
-                || (!step.has(Step.Effect.DELAYED_SEND) && step.then() != Then.WAIT_A_DAY);
+        return kind.isTransactional() || step.then() != Then.WAIT_A_DAY;
     }
 
     private boolean allowsCallback(Step step) {

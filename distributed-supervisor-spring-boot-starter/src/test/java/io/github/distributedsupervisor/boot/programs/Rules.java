@@ -50,7 +50,7 @@ record Rules(Kind kind, Step step, Ending ending) {
     boolean keeps(Effect effect) {
         return reaches(effect)
                 && switch (effect) {
-                    case STATE, DELAYED_SEND, TERMINATION, ELEMENT -> keepsTurn();
+                    case STATE, PUBLISH, DELAYED_SEND, TERMINATION, ELEMENT -> keepsTurn();
                     case REMINDER, SEND -> keepsTurn() || kind.isPlain();
                     case SQL -> commits() || !step.hasTransactionIn(kind);
                 };
@@ -61,7 +61,9 @@ record Rules(Kind kind, Step step, Ending ending) {
             return commits();
         }
         return switch (ending) {
-            case RESULT, CHECKED_EXCEPTION, LISTED_EXCEPTION, CRASH -> !crashes();
+            case RESULT, CRASH -> !crashes();
+            case CHECKED_EXCEPTION, LISTED_EXCEPTION ->
+                kind.isEntity() ? commits() && step.hasTransactionIn(kind) : !crashes();
             case CONFLICT -> !crashes() && !kind.isTransactional();
             case RETRY_LATER -> kind.isPlain() && !crashes();
             case FAILED_COMMIT -> false;

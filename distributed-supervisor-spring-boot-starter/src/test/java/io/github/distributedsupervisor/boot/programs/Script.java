@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What a runner shares with all instances of one child. No rollback takes it back. */
 final class Script {
@@ -44,6 +46,16 @@ final class Script {
 
         Cue(Step step) {
             this.step = step;
+        }
+
+        void watchTransaction() {
+            openTransactions.incrementAndGet();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    openTransactions.decrementAndGet();
+                }
+            });
         }
     }
 

@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** The application in which programs run, in the recommended set-up. */
 @EnableAutoConfiguration
 @EnableScheduling
-@Import(Jobs.Registrar.class)
+@Import({Jobs.Registrar.class, Listeners.class})
 class Stage {
 
     interface Receiver {

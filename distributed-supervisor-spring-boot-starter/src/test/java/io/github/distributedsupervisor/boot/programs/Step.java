@@ -52,7 +52,7 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         /** The effects that such work can have. */
         Set<Effect> effects() {
             return switch (this) {
-                case JOB -> EnumSet.of(Effect.SQL, Effect.SEND);
+                case JOB -> EnumSet.of(Effect.SQL, Effect.SEND, Effect.PUBLISH);
                 case CANCELLATION -> EnumSet.of(Effect.STATE, Effect.SQL, Effect.REMINDER);
                 case PERIODIC -> EnumSet.of(Effect.STATE, Effect.SQL, Effect.SEND, Effect.REMINDER);
                 default -> EnumSet.allOf(Effect.class);
@@ -64,6 +64,8 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         STATE,
         SQL,
         SEND,
+        /** An event for a durable listener. */
+        PUBLISH,
         /** A message to the child itself, with a delay of a day. It adds a mark such as "3.1.late" to the state. */
         DELAYED_SEND,
         REMINDER,

@@ -192,7 +192,7 @@ public record SupervisorProperties(
      * @param retryLaterLimit With the defaults v0.5, time for which a message that throws RetryLaterException is retried
      *     before it is a dead letter.
      * @param concurrency Maximum number of children of one type that handle messages on a node at the same time.
-     * @param types Settings that differ for the receivers of one type.
+     * @param types Settings that differ for one type of receivers, or one durable listener.
      */
     public record Messages(
             @DefaultValue("10") int maxAttempts,
@@ -231,7 +231,8 @@ public record SupervisorProperties(
     /**
      * Delivery of the durable messages to one type.
      *
-     * @param concurrency Replaces messages.concurrency.
+     * @param concurrency Replaces messages.concurrency. For a durable listener, it replaces the value of its annotation, and holds for the whole cluster.
+     * @param rate Replaces the rate in the annotation of a durable listener, such as 50/s. Children have none.
      * @param maxAttempts Replaces messages.max-attempts.
      * @param initialDelay Replaces messages.initial-delay.
      * @param maxDelay Replaces messages.max-delay.
@@ -239,6 +240,7 @@ public record SupervisorProperties(
      */
     public record MessageType(
             @Nullable Integer concurrency,
+            @Nullable String rate,
             @Nullable Integer maxAttempts,
             @Nullable Duration initialDelay,
             @Nullable Duration maxDelay,

@@ -1,6 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.DUE;
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.SMALL_BYTES;
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.THIS_ONE;
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.arrayOf;
+import static io.github.distributedsupervisor.boot.internal.store.DueMessages.keyOf;
+
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -8,12 +15,8 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
@@ -35,23 +39,15 @@ public final class JdbcMessageTable implements MessageTable {
     private static final int DELETED_AT_ONCE = 5_000;
     private static final long SLOW_LOOKUP_MILLIS = 250;
 
-    /** A larger message is read alone. */
-    private static final int SMALL_BYTES = 16_384;
-
-    private static final String COLUMNS = "id, receiver, due_since, attempts, retry_at, failure, ";
     private static final String TYPE = "LEFT(receiver, GREATEST(POSITION(':' IN receiver) - 1, 0))";
     private static final String RANK = "CASE retry_at WHEN " + MessageFailure.NEVER + " THEN 0 WHEN "
             + MessageFailure.REFUSED + " THEN 2 ELSE 1 END";
-    private static final String DUE = Owner.WHERE + " AND due_at = 0";
     private static final String FAILED = Owner.WHERE + " AND failure IS NOT NULL";
-    private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
-
-    /** An id can be used again after a restore. */
-    private static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at = 0";
 
     private final Statements statements;
     private final Tables tables;
     private final MessageInserts inserts;
+    private final DueMessages rows;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
@@ -92,6 +88,7 @@ public final class JdbcMessageTable implements MessageTable {
         this.owner = owner;
         this.dialect = Objects.requireNonNull(statements.dialect());
         this.policies = policies;
+        this.rows = new DueMessages(statements, table, owner, pauses);
         this.sender = sender;
     }
 
@@ -102,6 +99,11 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public MessagePolicies policies() {
         return policies;
+    }
+
+    @Override
+    public EventRows events() {
+        return rows;
     }
 
     // ---- senders
@@ -123,17 +125,9 @@ public final class JdbcMessageTable implements MessageTable {
 
     // ---- receivers
 
-    /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
     @Override
     public Batch next(String receiver) {
-        List<StoredMessage> read = beginnings(
-                DUE + " AND receiver >= ? AND receiver <= ? AND (SELECT MIN(receiver) FROM " + table + DUE
-                        + " AND receiver >= ? AND receiver <= ?) IS NULL ORDER BY receiver, id" + dialect.limit(BATCH),
-                owner.key(),
-                receiver,
-                receiver,
-                pauses.key(),
-                Collections.nCopies(2, MessageTable.typeOf(receiver)));
+        List<StoredMessage> read = rows.due(receiver, Set.of(), true, BATCH);
         List<StoredMessage> small = new ArrayList<>();
         int bytes = 0;
         for (StoredMessage message : read) {
@@ -144,40 +138,19 @@ public final class JdbcMessageTable implements MessageTable {
             small.add(message);
         }
         if (small.isEmpty() && !read.isEmpty()) {
-            String sql = "SELECT " + COLUMNS + "content FROM " + table + THIS_ONE;
-            return new Batch(
-                    statements.of(Purpose.READ).query(sql, JdbcMessageTable::messageIn, keyOf(read.get(0))), true);
+            return new Batch(Stream.ofNullable(rows.whole(read.get(0))).toList(), true);
         }
         return new Batch(small, small.size() < read.size() || read.size() == BATCH);
     }
 
     @Override
     public List<StoredMessage> failedOf(String receiver) {
-        return beginnings(DUE + " AND receiver = ? AND retry_at > 0" + dialect.limit(BATCH), owner.key(), receiver);
-    }
-
-    private List<StoredMessage> beginnings(String which, Object... values) {
-        return statements
-                .of(Purpose.READ)
-                .query("SELECT " + COLUMNS + BEGINNING + " FROM " + table + which, JdbcMessageTable::messageIn, values);
+        return rows.beginnings(
+                DUE + " AND receiver = ? AND retry_at > 0" + dialect.limit(BATCH), owner.key(), receiver);
     }
 
     private Set<String> names(String sql, Object... values) {
         return Set.copyOf(statements.of(Purpose.READ).query(sql, (row, number) -> row.getString(1), values));
-    }
-
-    private static StoredMessage messageIn(ResultSet row, int number) throws SQLException {
-        String failure = row.getString(6);
-        return new StoredMessage(
-                row.getLong(1),
-                row.getString(2),
-                row.getLong(3),
-                row.getBytes(7),
-                failure == null ? null : new MessageFailure(row.getInt(4), row.getLong(5), failure));
-    }
-
-    private static List<?> keyOf(StoredMessage message) {
-        return List.of(message.id(), message.receiver(), message.dueSince());
     }
 
     /** In the transaction of the turn that has handled it. */
@@ -188,17 +161,12 @@ public final class JdbcMessageTable implements MessageTable {
     @Override
     public boolean fail(StoredMessage message, MessageFailure failure, long incarnation) {
         boolean owned = incarnation != ANY_INCARNATION;
-        return statements
-                .of(Purpose.WRITE)
-                .write(
-                        "UPDATE " + table + " SET due_at = ?, attempts = ?, retry_at = ?, failure = ?" + THIS_ONE
-                                + (owned ? " AND " + hasChild("c.incarnation = ?") : ""),
-                        failure.retryAt() == MessageFailure.REFUSED ? -1L : 0L,
-                        failure.attempts(),
-                        failure.retryAt(),
-                        failure.cause(),
-                        keyOf(message),
-                        owned ? List.of(owner.key(), message.receiver(), incarnation) : List.of());
+        return rows.note(
+                message,
+                failure,
+                failure.retryAt() == MessageFailure.REFUSED ? -1L : 0L,
+                owned ? " AND " + hasChild("c.incarnation = ?") : "",
+                owned ? List.of(owner.key(), message.receiver(), incarnation) : List.of());
     }
 
     private String hasChild(String condition) {
@@ -299,10 +267,6 @@ public final class JdbcMessageTable implements MessageTable {
         return !found.isEmpty() && writes.count(sql + "(?)", values, arrayOf(found)) == RELEASED_AT_ONCE;
     }
 
-    private static Statements.ArrayOf arrayOf(Collection<Long> numbers) {
-        return new Statements.ArrayOf("bigint", numbers.toArray(Long[]::new));
-    }
-
     @Override
     public boolean releaseDelayed(long now) {
         String due = "SELECT id FROM " + table + Owner.WHERE + " AND due_at > 0 AND due_at <= ? ORDER BY due_at"
@@ -354,13 +318,13 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public Map<String, MessageBacklog> backlog(long now) {
-        String due = "due_at BETWEEN 0 AND " + now;
+        String due = "(retry_at > 0 OR due_at BETWEEN 0 AND " + now + ")";
         String dead = "retry_at = " + MessageFailure.NEVER;
         return statements
                 .of(Purpose.READ)
                 .query(
                         "SELECT COUNT(*) FILTER (WHERE " + due + " AND NOT " + dead
-                                + "), COUNT(*) FILTER (WHERE due_at > " + now
+                                + "), COUNT(*) FILTER (WHERE retry_at = 0 AND due_at > " + now
                                 + "), COUNT(*) FILTER (WHERE " + dead + "), COUNT(*) FILTER (WHERE due_at < 0),"
                                 + " COALESCE(MIN(due_since) FILTER (WHERE " + due + "), " + now + "), " + TYPE
                                 + " FROM " + table + Owner.WHERE + " GROUP BY " + TYPE,
@@ -379,7 +343,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public List<StoredMessage> failed(@Nullable String type, Position after, int limit) {
-        return beginnings(
+        return rows.beginnings(
                 FAILED + " AND (" + RANK + ", id) > (?, ?)" + (type == null ? "" : " AND " + TYPE + " = ?")
                         + " ORDER BY " + RANK + ", id" + dialect.limit(limit),
                 owner.key(),

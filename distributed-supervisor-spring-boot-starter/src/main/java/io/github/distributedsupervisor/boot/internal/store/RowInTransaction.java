@@ -111,17 +111,22 @@ public final class RowInTransaction implements TurnStatements {
 
     /** From here on, a paused host keeps its locks only for one lease. Returns whether the row was as expected. */
     @Override
-    public boolean write(Connection connection, StoredChild child, @Nullable StoredMessage handled)
+    public boolean write(
+            Connection connection, String child, @Nullable StoredChild row, @Nullable StoredMessage handled)
             throws SQLException {
-        OwnedRowWrites.Update update = writes.updateIn(
-                place.child,
-                new Row(child, 0),
-                " AND incarnation = ? AND revision = ?",
-                child.incarnation(),
-                child.revision() - 1);
+        List<OwnedRowWrites.Update> all = new ArrayList<>(2);
+        if (handled != null) {
+            all.add(JdbcMessageTable.deletion(place, handled));
+        }
+        if (row != null) {
+            all.add(writes.updateIn(
+                    place.child,
+                    new Row(row, 0),
+                    " AND incarnation = ? AND revision = ?",
+                    row.incarnation(),
+                    row.revision() - 1));
+        }
         connection.clearWarnings();
-        List<OwnedRowWrites.Update> all =
-                handled == null ? List.of(update) : List.of(JdbcMessageTable.deletion(place, handled), update);
         try {
             List<Integer> counts = postgres ? runTogether(connection, all, child) : runEach(connection, all, child);
             if (handled != null && counts.get(0) != 1) {
@@ -147,7 +152,7 @@ public final class RowInTransaction implements TurnStatements {
     }
 
     /** Sends the limits and all changes in one round trip. Returns how many rows each has changed. */
-    private List<Integer> runTogether(Connection connection, List<OwnedRowWrites.Update> all, StoredChild child)
+    private List<Integer> runTogether(Connection connection, List<OwnedRowWrites.Update> all, String child)
             throws SQLException {
         String sql = all.stream().map(OwnedRowWrites.Update::sql).collect(Collectors.joining("; ", limits, ""));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -160,7 +165,7 @@ public final class RowInTransaction implements TurnStatements {
             statement.execute();
             ResultSet checks = statement.getResultSet();
             if (!checks.next() || (hasMethod() && !checks.getBoolean(2))) {
-                throw new BrokenTransactionException(child.name());
+                throw new BrokenTransactionException(child);
             }
             if (!checks.getBoolean(3)) {
                 requireDatabase(connection, child);
@@ -174,7 +179,7 @@ public final class RowInTransaction implements TurnStatements {
         }
     }
 
-    private void requireDatabase(Connection connection, StoredChild child) throws SQLException {
+    private void requireDatabase(Connection connection, String child) throws SQLException {
         try {
             if (!place.isReachedBy(connection)) {
                 throw otherDatabase(child, null);
@@ -185,11 +190,11 @@ public final class RowInTransaction implements TurnStatements {
         }
     }
 
-    private static RuntimeException otherDatabase(StoredChild child, @Nullable SQLException cause) {
-        return TablePlace.otherDatabase("child '" + child.name() + "' has saved nothing", cause);
+    private static RuntimeException otherDatabase(String child, @Nullable SQLException cause) {
+        return TablePlace.otherDatabase("child '" + child + "' has saved nothing", cause);
     }
 
-    private List<Integer> runEach(Connection connection, List<OwnedRowWrites.Update> all, StoredChild child)
+    private List<Integer> runEach(Connection connection, List<OwnedRowWrites.Update> all, String child)
             throws SQLException {
         requireDatabase(connection, child);
         List<Integer> counts = new ArrayList<>();

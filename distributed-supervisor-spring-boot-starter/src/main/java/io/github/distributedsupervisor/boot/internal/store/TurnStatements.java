@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface TurnStatements {
 
     /** For the test kit, which keeps the rows in memory. */
-    TurnStatements WITHOUT_ROW = (connection, child, handled) -> {
+    TurnStatements WITHOUT_ROW = (connection, child, row, handled) -> {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SELECT 1"); // fails where the write would, such as after an error that was caught
             return true;
@@ -34,10 +34,12 @@ public interface TurnStatements {
     /**
      * Returns whether the row was as expected.
      *
+     * @param row null for a listener, which only deletes its event
      * @param handled the durable message of the turn, which is deleted first. If it is no longer due, this throws a
      *     {@link NotCommittedException}
      */
-    boolean write(Connection connection, StoredChild child, @Nullable StoredMessage handled) throws SQLException;
+    boolean write(Connection connection, String child, @Nullable StoredChild row, @Nullable StoredMessage handled)
+            throws SQLException;
 
     default void confirm(Connection connection) throws SQLException {}
 }

@@ -4,6 +4,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import java.lang.reflect.Field;
 import java.sql.Connection;
+import java.util.function.UnaryOperator;
 import org.hibernate.CacheMode;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
@@ -66,7 +67,7 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
 
     /** Hibernate has no API for this. Inside {@code doWork}, the application has the connection already. */
     @Override
-    public @Nullable Runnable replaceConnection(Connection other) {
+    public @Nullable Runnable replaceConnection(UnaryOperator<Connection> wrapper) {
         Object logical = session.getJdbcCoordinator().getLogicalConnection();
         Field field = ReflectionUtils.findField(logical.getClass(), "physicalConnection", Connection.class);
         if (field == null
@@ -76,7 +77,10 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
                                 frames.anyMatch(frame -> frame.getClassName().startsWith("org.hibernate.jdbc.")))) {
             return null;
         }
-        Object own = ReflectionUtils.getField(field, logical);
+        if (!(ReflectionUtils.getField(field, logical) instanceof Connection own)) {
+            return null;
+        }
+        Connection other = wrapper.apply(own);
         ReflectionUtils.setField(field, logical, other);
         return () -> {
             if (other.equals(ReflectionUtils.getField(field, logical))) {

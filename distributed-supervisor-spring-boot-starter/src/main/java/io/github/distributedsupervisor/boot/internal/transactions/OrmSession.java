@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import java.sql.Connection;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a mapper that goes on working after Spring has told it to commit. */
@@ -24,5 +25,5 @@ interface OrmSession {
 
     /** Lets all further statements use another connection, until the result is run. Null when that is not possible now. */
     @Nullable
-    Runnable replaceConnection(Connection other);
+    Runnable replaceConnection(UnaryOperator<Connection> wrapper);
 }

@@ -1,24 +1,18 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
-
-import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,10 +20,15 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Reports SQL that the thread of a transactional child commits apart from the child's state, once for each method. It sees
@@ -47,14 +46,20 @@ final class OutsideSql {
 
     private final Map<String, Boolean> independent = new ConcurrentHashMap<>();
 
-    private record Watch(String child, String method, String advice, boolean refuses, AtomicReference<@Nullable SeparateSqlException> refused) {
+    private record Watch(
+            String child,
+            String method,
+            String advice,
+            boolean refuses,
+            AtomicReference<@Nullable SeparateSqlException> refused) {
 
         Watch(String child, String method, String advice, boolean refuses) {
             this(child, method, advice, refuses, new AtomicReference<>());
         }
     }
 
-    @Nullable SeparateSqlException refused() {
+    @Nullable
+    SeparateSqlException refused() {
         Watch watch = watches.get();
         return watch == null ? null : watch.refused().get();
     }
@@ -78,7 +83,10 @@ final class OutsideSql {
     /** Watches for further transactions beside that of a turn, until the result is run. */
     Runnable watchBeside(String child, String method) {
         watches.set(new Watch(
-                child, method, "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn", false));
+                child,
+                method,
+                "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn",
+                false));
         return watches::remove;
     }
 
@@ -130,8 +138,8 @@ final class OutsideSql {
                         && transaction.isNewTransaction()
                         && !transaction.isReadOnly()
                         && !TurnTransaction.isOfTurn(transaction)
-&& !(watch.refuses() && isIndependent(transaction))
- && hasWritten(transaction, ofManager)) {
+                        && !(watch.refuses() && isIndependent(transaction))
+                        && hasWritten(transaction, ofManager)) {
                     report("in the transaction '" + transaction.getTransactionName() + "'");
                 }
             }
@@ -150,7 +158,8 @@ final class OutsideSql {
             return Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
                     .filter(method -> name.equals(owner + "." + method.getName()))
                     .map(method -> source.getTransactionAttribute(method, type))
-                    .anyMatch(found -> found != null && found.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+                    .anyMatch(found -> found != null
+                            && found.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         });
     }
 
@@ -187,9 +196,11 @@ final class OutsideSql {
     private void report(String how) {
         Watch watch = watches.get();
         if (watch != null && watch.refuses()) {
-            SeparateSqlException refusal = new SeparateSqlException("the entity '" + watch.child() + "' has tried to write to a database " + how + ", from " + watch.method()
-                    + ". That SQL would commit apart from its state, so neither is saved. " + watch.advice()
-                    + ". For SQL that is meant to commit alone, call a bean's method with @Transactional(propagation = REQUIRES_NEW)");
+            SeparateSqlException refusal = new SeparateSqlException(
+                    "the entity '" + watch.child() + "' has tried to write to a database " + how + ", from "
+                            + watch.method()
+                            + ". That SQL would commit apart from its state, so neither is saved. " + watch.advice()
+                            + ". For SQL that is meant to commit alone, call a bean's method with @Transactional(propagation = REQUIRES_NEW)");
             watch.refused().set(refusal);
             throw refusal;
         }

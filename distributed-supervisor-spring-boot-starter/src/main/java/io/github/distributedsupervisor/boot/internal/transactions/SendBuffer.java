@@ -4,7 +4,6 @@ import io.github.distributedsupervisor.boot.internal.store.MessageInserts;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -21,7 +20,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
  * Inserts the messages of a large transaction in batches. That must look like one {@code INSERT} at each send. So the buffer stands in
  * for the transaction's connection, and empties itself before anything that could tell the difference, such as a savepoint.
  */
-final class SendBuffer implements InvocationHandler {
+final class SendBuffer {
 
     private static final Logger LOGGER = LogText.logger(SendBuffer.class);
 
@@ -61,16 +60,15 @@ final class SendBuffer implements InvocationHandler {
             return null;
         }
         SendBuffer buffer = new SendBuffer(holder, inserts);
-        Connection watched = GuardedConnection.proxyOf(buffer);
         if (!(manager instanceof DataSourceTransactionManager)) {
             OrmSession session = OrmSession.of(manager);
-            Runnable restore = session == null ? null : session.replaceConnection(watched);
+            Runnable restore = session == null ? null : session.replaceConnection(buffer::watch);
             if (restore == null) {
                 return null;
             }
             buffer.restoreSession = restore;
         }
-        GuardedConnection.put(holder, watched);
+        GuardedConnection.put(holder, buffer.watch(buffer.target));
         return buffer;
     }
 
@@ -134,16 +132,20 @@ final class SendBuffer implements InvocationHandler {
         GuardedConnection.put(holder, target);
     }
 
-    @Override
+    /** In a turn, Spring and Hibernate have different objects for the connection. */
+    private Connection watch(Connection own) {
+        return GuardedConnection.proxyOf((proxy, method, arguments) -> invoke(own, proxy, method, arguments));
+    }
+
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
-    public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
-            throws Throwable {
+    private @Nullable Object invoke(
+            Connection own, Object proxy, Method method, @Nullable Object @Nullable [] arguments) throws Throwable {
         String name = method.getName();
         Object first = arguments == null ? null : arguments[0];
         if (name.equals("getTargetConnection")) {
             escaped = true;
             flush();
-            return target;
+            return own;
         }
         if (name.equals("equals")) {
             return proxy == first;
@@ -156,7 +158,7 @@ final class SendBuffer implements InvocationHandler {
                         && first instanceof String sql
                         && PLAIN.matcher(sql).lookingAt()
                         && !TELLING.matcher(sql).find())) {
-            return WatchedDataSource.invoke(method, target, arguments);
+            return WatchedDataSource.invoke(method, own, arguments);
         }
         try {
             flush();
@@ -165,7 +167,7 @@ final class SendBuffer implements InvocationHandler {
                 throw e;
             }
         }
-        Object result = WatchedDataSource.invoke(method, target, arguments);
+        Object result = WatchedDataSource.invoke(method, own, arguments);
         if (result instanceof Statement statement) {
             unwatched.removeIf(SendBuffer::isClosed);
             unwatched.add(statement);

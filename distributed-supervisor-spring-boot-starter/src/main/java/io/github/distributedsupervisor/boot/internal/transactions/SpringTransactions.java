@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
@@ -101,6 +101,9 @@ public record SpringTransactions(
 
         @Override
         public @Nullable Object call(Child child, Code withAdvice, Transactions.Scope scope) throws Throwable {
+            if (child instanceof DurableListener.Target listener) {
+                return TurnInterceptor.callBean(listener.bean(), found, withAdvice, scope);
+            }
             return child instanceof TransactionalJob job
                     ? TurnInterceptor.runJob(job, found, withAdvice, scope)
                     : TurnInterceptor.callChild(child, found, withAdvice, scope);
@@ -114,10 +117,10 @@ public record SpringTransactions(
 
     @Override
     public @Nullable SeparateSqlException refusedSql() {
- return methods.outside().refused();
- }
+        return methods.outside().refused();
+    }
 
- @Override
+    @Override
     public Runnable readLatest(String child) {
         return methods.latestReads.begin(child);
     }

@@ -135,6 +135,14 @@ public final class TransactionalMethods {
         outside();
     }
 
+    /** Refuses a durable listener whose SQL could not commit with the deletion of its event. */
+    public void checkListener(Class<?> type, Method method) {
+        managers.requireDatabase(nameOf(type, method));
+        if (find(type, method) != null) {
+            outside();
+        }
+    }
+
     /** Null unless the method has a transaction that may write. */
     @Nullable
     Found find(Class<?> type, Method method) {

@@ -67,7 +67,7 @@ public final class TurnInterceptor implements MethodInterceptor {
         this.spring = spring;
     }
 
-    /** Called before a child or the bean of a job is used. Idempotent. */
+    /** Called before a child, or the bean of a job or listener, is used. Idempotent. */
     public static void addTo(Object bean) {
         if (!Libraries.TRANSACTIONS) {
             return;
@@ -112,6 +112,15 @@ public final class TurnInterceptor implements MethodInterceptor {
         } finally {
             interceptor.ofChild = null;
         }
+    }
+
+    /** Several threads may call a bean at once. */
+    static @Nullable Object callBean(
+            Object bean, TransactionalMethods.Found found, Transactions.Code withAdvice, Transactions.Scope scope)
+            throws Throwable {
+        return in(bean, found) == null
+                ? scope.around(withAdvice)
+                : new Expected(found, scope, Thread.currentThread()).during(withAdvice);
     }
 
     /** @param run leads to {@link #callBeanOfJob} */

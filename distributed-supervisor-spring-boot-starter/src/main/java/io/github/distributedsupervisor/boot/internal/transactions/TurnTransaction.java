@@ -178,14 +178,23 @@ final class TurnTransaction implements Transaction {
 
     @Override
     public boolean write(StoredChild row) {
+        return write(row.name(), row);
+    }
+
+    @Override
+    public void writeWithoutRow(String child) {
+        write(child, null);
+    }
+
+    private boolean write(String child, @Nullable StoredChild row) {
         if (guard().wasRolledBack()) {
-            throw new BrokenTransactionException(row.name());
+            throw new BrokenTransactionException(child);
         }
         return onConnection("write the row of the child", connection -> {
             usualMillis = connection.getNetworkTimeout();
             connection.setNetworkTimeout(
                     Runnable::run, (int) TimeUnit.SECONDS.toMillis(Math.max(USUAL_SECONDS, limitSeconds)));
-            return rows.write(connection, row, handled);
+            return rows.write(connection, child, row, handled);
         });
     }
 

@@ -40,6 +40,11 @@ abstract class ForwardingTransaction implements Transaction {
     }
 
     @Override
+    public void writeWithoutRow(String child) {
+        inner.writeWithoutRow(child);
+    }
+
+    @Override
     public void rollBack() {
         inner.rollBack();
     }

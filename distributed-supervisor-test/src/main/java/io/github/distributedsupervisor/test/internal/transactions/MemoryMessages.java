@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param application the transactions of the node
  */
 public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> application, MessagePolicies policies)
-        implements MessageTable {
+        implements MessageTable, EventRows {
 
     private static final int BATCH = 50;
 
@@ -55,6 +56,40 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
     @Override
     public boolean fail(StoredMessage message, MessageFailure failure, long incarnation) {
         return rows.get().fail(message.id(), failure);
+    }
+
+    @Override
+    public EventRows events() {
+        return this;
+    }
+
+    @Override
+    public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
+        return rows.get().next(receiver, Integer.MAX_VALUE).stream()
+                .filter(row -> !except.contains(row.id()) && (withRetries || row.failure() == null))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public StoredMessage whole(StoredMessage event) {
+        return event;
+    }
+
+    @Override
+    public boolean putOff(StoredMessage event, MessageFailure failure, long now) {
+        return rows.get().putOff(event.id(), failure, failure.dueAt(now) > 0);
+    }
+
+    @Override
+    public void delete(List<StoredMessage> events) {
+        events.forEach(this::drop);
+    }
+
+    @Override
+    public boolean rename(String former, String receiver) {
+        rows.get().rename(former, receiver);
+        return false;
     }
 
     @Override

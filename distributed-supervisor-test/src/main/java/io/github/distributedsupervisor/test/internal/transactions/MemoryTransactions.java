@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
-import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -95,10 +94,10 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
 
     @Override
     public @Nullable SeparateSqlException refusedSql() {
- return application.refusedSql();
- }
+        return application.refusedSql();
+    }
 
- @Override
+    @Override
     public Runnable readLatest(String child) {
         return application.readLatest(child);
     }

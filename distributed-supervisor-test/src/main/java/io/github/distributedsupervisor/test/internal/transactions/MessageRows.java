@@ -113,6 +113,20 @@ public final class MessageRows {
         return isDue(id) && note(id, failure);
     }
 
+    synchronized void rename(String former, String receiver) {
+        rows.replaceAll((id, row) -> row.receiver().equals(former)
+                ? new StoredMessage(id, receiver, row.dueSince(), row.content(), row.failure())
+                : row);
+    }
+
+    synchronized boolean putOff(long id, MessageFailure failure, boolean waits) {
+        boolean noted = fail(id, failure);
+        if (noted && waits) {
+            delayed.add(id);
+        }
+        return noted;
+    }
+
     private boolean note(long id, @Nullable MessageFailure failure) {
         return rows.computeIfPresent(
                         id,
@@ -125,7 +139,9 @@ public final class MessageRows {
     }
 
     synchronized void releaseDelayed(long now) {
-        rows.values().stream().filter(row -> row.dueSince() <= now).forEach(row -> delayed.remove(row.id()));
+        rows.values().stream()
+                .filter(row -> row.dueSince() <= now && !row.holdsBack(now))
+                .forEach(row -> delayed.remove(row.id()));
     }
 
     synchronized List<Head> heads(String after, int limit) {
@@ -148,7 +164,8 @@ public final class MessageRows {
     private MessageBacklog backlogOf(List<StoredMessage> all, long now) {
         long dead = all.stream().filter(row -> has(row, Status.DEAD_LETTER)).count();
         long refused = all.stream().filter(row -> has(row, Status.REFUSED)).count();
-        List<StoredMessage> due = all.stream().filter(this::isDue).toList();
+        List<StoredMessage> due =
+                all.stream().filter(row -> isDue(row) || row.holdsBack(0)).toList();
         long oldest = due.stream().mapToLong(StoredMessage::dueSince).min().orElse(now);
         return new MessageBacklog(
                 due.size() - dead,
@@ -168,7 +185,11 @@ public final class MessageRows {
     }
 
     synchronized boolean repeat(long id) {
-        return hasFailed(id) && note(id, null);
+        if (!hasFailed(id)) {
+            return false;
+        }
+        delayed.remove(id);
+        return note(id, null);
     }
 
     synchronized boolean discard(long id) {

@@ -69,7 +69,8 @@ public final class NodeWatch implements ChildWatch {
                 try {
                     Child child = maker.make();
                     lives.put(child, life);
-                    if (ChildClass.of(factory == null ? child.getClass() : factory.classOf(child)).fastFailover()) {
+                    if (ChildClass.of(factory == null ? child.getClass() : factory.classOf(child))
+                            .fastFailover()) {
                         log.mayOverlapWhileApart(name);
                     }
                     return child;

@@ -182,9 +182,9 @@ abstract class BeanAndChildContract {
         }
     }
 
-    /** How many further messages the method sends at its beginning. */
-    int sendsAtFirst() {
-        return 0;
+    /** See {@link Script#annotations}. The method then also publishes so many events that they are buffered. */
+    boolean usesAnnotations() {
+        return false;
     }
 
     private boolean hasJpa() {
@@ -194,13 +194,14 @@ abstract class BeanAndChildContract {
     /** Inserts a row and sends a message at each point. */
     private Script script(Ending ending) {
         Script script = new Script();
+        script.annotations = usesAnnotations();
         office.addItem(script.id);
         script.everywhere = point -> {
             office.note(script, point);
             office.send(script, point);
         };
         script.method = () -> {
-            IntStream.range(0, sendsAtFirst()).forEach(i -> script.everywhere.accept(Point.END_OF_METHOD));
+            IntStream.range(0, usesAnnotations() ? 9 : 0).forEach(i -> script.everywhere.accept(Point.END_OF_METHOD));
             Script.reach(
                     Point.METHOD,
                     TransactionAspectSupport.currentTransactionStatus().isNewTransaction());

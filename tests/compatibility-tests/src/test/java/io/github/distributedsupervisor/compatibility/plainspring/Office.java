@@ -67,7 +67,7 @@ final class Office implements AutoCloseable {
     }
 
     Desk child(Script script) {
-        return supervisor.entity("desk", script.id, Desk.class);
+        return supervisor.entity(script.annotations ? "desk-entity" : "desk", script.id, Desk.class);
     }
 
     Desk messagesTo(Script script) {
@@ -79,13 +79,17 @@ final class Office implements AutoCloseable {
     }
 
     String send(Script script, Object text) {
-        supervisor.messages().to("inbox", script.id, Inbox.class).receive(script.id, text.toString());
+        if (script.annotations) {
+            context.publishEvent(new DeskListeners.Told(script.id, text.toString()));
+        } else {
+            supervisor.messages().to("inbox", script.id, Inbox.class).receive(script.id, text.toString());
+        }
         return "sent";
     }
 
     /** Waits until all committed messages of a script have arrived. */
     List<String> received(Script script) {
-        awaitMessagesTo("inbox:" + script.id);
+        awaitMessagesTo(script.annotations ? "inbox-listener:events" : "inbox:" + script.id);
         return Inbox.RECEIVED.getOrDefault(script.id, List.of());
     }
 

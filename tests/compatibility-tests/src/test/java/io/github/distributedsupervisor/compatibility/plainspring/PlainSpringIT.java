@@ -37,14 +37,14 @@ class PlainSpringIT {
     }
 
     @Nested
-    class WithBufferedSends extends BeanAndChildContract {
-        WithBufferedSends() {
+    class AsEntityWithBufferedEvents extends BeanAndChildContract {
+        AsEntityWithBufferedEvents() {
             super(running, Office.JPA);
         }
 
         @Override
-        int sendsAtFirst() {
-            return 9;
+        boolean usesAnnotations() {
+            return true;
         }
     }
 

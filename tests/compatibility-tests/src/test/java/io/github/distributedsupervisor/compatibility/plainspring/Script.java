@@ -28,6 +28,9 @@ final class Script {
     /** When each run of the method began, in epoch millis. */
     final List<Long> runs = new CopyOnWriteArrayList<>();
 
+    /** Whether it runs in a {@code @SupervisedEntity}, and publishes events instead of sending messages. */
+    volatile boolean annotations;
+
     volatile Callable<Object> method = () -> "done";
     volatile Advice advice = ProceedingJoinPoint::proceed;
     volatile Consumer<Point> everywhere = point -> {};

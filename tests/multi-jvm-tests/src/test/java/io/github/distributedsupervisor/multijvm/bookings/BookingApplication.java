@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Configuration(proxyBeanMethods = false)
 @AutoConfigurationPackage
 @EnableScheduling
-@Import({Traps.class, EachSecond.class, Requests.class, SendingService.class})
+@Import({Traps.class, EachSecond.class, Requests.class, SendingService.class, OrderListeners.class})
 public class BookingApplication {
 
     /** The system property with the folder in which each node has a socket for {@link Requests}. */
@@ -25,6 +25,12 @@ public class BookingApplication {
     /** The system property with which a turn takes its durable message for deleted, although it is still there. */
     public static final String WITHOUT_DELETION = "bookings.without-deletion";
 
+    /** The system property with which a listener commits although its event is gone. */
+    public static final String WITHOUT_DELETION_CHECK = "bookings.without-deletion-check";
+
+    /** The system property that adds {@link OrderListeners}. */
+    public static final String WITH_LISTENERS = "bookings.with-listeners";
+
     public static final int POOL_SIZE = 10;
 
     /** No constraint refuses a second row for a key or a due time. The slow commit outlasts the wait of its host. */
@@ -33,6 +39,7 @@ public class BookingApplication {
             create table balance (child text primary key, total bigint);
             create table job_run (due bigint);
             create table sent (id bigserial, request text primary key, sender text, receiver text);
+            create table mailed (request text, id text);
             create table slow_commit ();
             create function sleep() returns trigger language plpgsql as 'begin perform pg_sleep(12); return null; end';
             create constraint trigger sleep after insert on slow_commit initially deferred

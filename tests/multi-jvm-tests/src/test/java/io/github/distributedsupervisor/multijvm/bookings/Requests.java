@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
@@ -36,6 +37,7 @@ final class Requests {
     private final HikariDataSource pool;
     private final Traps traps;
     private final SendingService service;
+    private final ObjectProvider<OrderListeners> orders;
     private final Path socket;
 
     Requests(
@@ -43,11 +45,13 @@ final class Requests {
             HikariDataSource pool,
             Traps traps,
             SendingService service,
+            ObjectProvider<OrderListeners> orders,
             Environment settings) {
         this.supervisor = supervisor;
         this.pool = pool;
         this.traps = traps;
         this.service = service;
+        this.orders = orders;
         this.socket = Path.of(
                 settings.getRequiredProperty(BookingApplication.SOCKETS),
                 settings.getRequiredProperty("distributed-supervisor.node-name"));
@@ -106,6 +110,8 @@ final class Requests {
             case "TRANSFER" -> purse(words[1]).transfer(words[2], Long.parseLong(words[3]));
             case "CLOSE" -> purse(words[1]).close(words[2]);
             case "SEND", "ROLL_BACK" -> service.send(words[1], words[2], words[0].equals("ROLL_BACK"));
+            case "PUBLISH", "PUBLISH_AND_ROLL_BACK" ->
+                orders.getObject().publish(words[2], !words[0].equals("PUBLISH"));
             default -> change(words[0], book(words[1]), words[2], Long.parseLong(words[3]));
         };
     }

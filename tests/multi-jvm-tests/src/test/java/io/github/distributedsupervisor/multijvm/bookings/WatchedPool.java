@@ -55,6 +55,15 @@ final class WatchedPool extends HikariDataSource {
             reach(Point.BEFORE_ROW);
             arguments[0] = ignoresOwnership ? sql.replace(OWNERSHIP, "(" + OWNERSHIP + " OR TRUE)") : sql;
         }
+        if (method.getName().equals("prepareStatement")
+                && arguments[0] instanceof String sql
+                && sql.contains("DELETE")
+                && sql.endsWith("due_at = 0")) {
+            reach(Point.BEFORE_ROW); // a listener has only the row of its event
+            if (Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK)) {
+                arguments[0] = sql.replace("DELETE", "WITH gone AS (DELETE") + ") INSERT INTO job_run VALUES (0)";
+            }
+        }
         if (ignoresDeletion && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
             arguments[0] = sql.replaceAll("DELETE FROM (\\S*supervised_message)", "UPDATE $1 SET attempts = 0");
         }

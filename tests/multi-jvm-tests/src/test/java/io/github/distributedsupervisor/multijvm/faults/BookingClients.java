@@ -71,7 +71,9 @@ final class BookingClients implements AutoCloseable {
         TRANSFER,
         CLOSE,
         SEND,
-        ROLL_BACK
+        ROLL_BACK,
+        PUBLISH,
+        PUBLISH_AND_ROLL_BACK
     }
 
     /** A confirmed call. The second answer is that of a repetition, or the first again. Times are in nanoseconds. */
@@ -117,6 +119,10 @@ final class BookingClients implements AutoCloseable {
                 call(id % 4 == 0 && random.nextInt(10) == 0 ? How.CLOSE : How.TRANSFER, Purse.TYPE + ":" + id);
             }
         });
+    }
+
+    void startEvents() {
+        start(CLIENTS, client -> call(random.nextInt(3) == 0 ? How.PUBLISH_AND_ROLL_BACK : How.PUBLISH, "service"));
     }
 
     /** Keeps the busy children awake, and changes nothing. */

@@ -32,24 +32,28 @@ final class BookingFaults {
     }
 
     private Caught catchTurn(String kind, Point point) {
-        return kind.equals("job") ? catchJob(point) : bookings.catchTurn(random.nextInt(2), kind, point);
+        return switch (kind) {
+            case "job" -> catchOnHost("job", kind, point);
+            case "listener" -> catchOnHost("booking:events", kind, point);
+            default -> bookings.catchTurn(random.nextInt(2), kind, point);
+        };
     }
 
-    /** After a node has returned, the job can move to it before its next run. A job that stays and does not run fails the test. */
-    private Caught catchJob(Point point) {
-        int host = bookings.hostOfJob();
+    /** After a node has returned, a job or listener can move to it before its next run. A job that stays and does not run fails the test. */
+    private Caught catchOnHost(String child, String kind, Point point) {
+        int host = bookings.hostOf(child);
         CompletableFuture<Caught> caught = CompletableFuture.supplyAsync(
-                () -> bookings.catchTurn(host, "job", point), task -> new Thread(task).start());
-        await("a run or a move of the job")
+                () -> bookings.catchTurn(host, kind, point), task -> new Thread(task).start());
+        await("a run or a move of " + child)
                 .atMost(BookingClients.PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> caught.isDone() || bookings.hostOfJob() != host);
+                .until(() -> caught.isDone() || bookings.hostOf(child) != host);
         if (caught.isDone()) {
             return caught.join();
         }
-        System.out.println("SEEN the job has left node " + host + " before its next run");
+        System.out.println("SEEN " + child + " has left node " + host + " before its next run");
         bookings.ask(host, "release");
-        return catchJob(point);
+        return catchOnHost(child, kind, point);
     }
 
     private static ConditionFactory patiently(String what) {

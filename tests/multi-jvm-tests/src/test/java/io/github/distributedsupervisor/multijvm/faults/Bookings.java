@@ -103,10 +103,10 @@ final class Bookings implements AutoCloseable {
         return answer.substring(BookingClients.OK.length());
     }
 
-    int hostOfJob() {
-        return await("the job")
+    int hostOf(String child) {
+        return await(child)
                 .pollInterval(POLL)
-                .until(() -> cluster.node(replicas[0]).ask("where job"), where -> where.get("running") == 1)
+                .until(() -> cluster.node(replicas[0]).ask("where " + child), where -> where.get("running") == 1)
                 .get("host")
                 .intValue();
     }

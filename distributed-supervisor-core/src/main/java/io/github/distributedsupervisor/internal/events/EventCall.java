@@ -1,0 +1,168 @@
+package io.github.distributedsupervisor.internal.events;
+
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.child.Observing;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
+import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.spi.MessageObserver;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** One call of a listener. If its method has a transaction, that commits only together with the deletion of the event. */
+final class EventCall implements Transaction.Steps {
+
+    private static final Logger LOG = LogText.logger(EventCall.class);
+
+    enum Stage {
+        /** The method has none, or advice has ended the call before it. */
+        WITHOUT_TRANSACTION,
+        NOT_BEGUN,
+        NOT_COMMITTED,
+        /** The commit may have been sent. Whether the row is still there tells its outcome. */
+        IN_DOUBT,
+        COMMITTED
+    }
+
+    private final ListenerParts parts;
+    private final StoredMessage event;
+    private final MessageContent content;
+    private final Object value;
+    private final DurableListener.Target target;
+    private final Transactions.@Nullable Boundary boundary;
+    private Stage stage = Stage.WITHOUT_TRANSACTION;
+    private @Nullable Transaction transaction;
+
+    /** What has ended the transaction. Advice outside it must not hide that. */
+    private @Nullable Throwable inside;
+
+    EventCall(ListenerParts parts, StoredMessage event, MessageContent content, Object value) {
+        DurableListener listener = parts.listener();
+        this.parts = parts;
+        this.event = event;
+        this.content = content;
+        this.value = value;
+        this.target = new DurableListener.Target(listener.bean());
+        this.boundary = parts.transactions().boundaryOf(target, listener.beanClass(), listener.method());
+    }
+
+    /** Null for a method without a transaction. */
+    @Nullable
+    Permits connections() {
+        return boundary == null ? null : boundary.permits();
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    /** Returns its failure, or null. */
+    @Nullable
+    Throwable run() {
+        Observing observing = parts.services().observing();
+        MessageObserver.Handling observer = observing == null
+                ? null
+                : observing.handling(
+                        parts.name(),
+                        content.headers(),
+                        new Object[] {content.signature()},
+                        MessageTable.typeOf(parts.name()),
+                        parts.incarnation());
+        Throwable failure = withAdvice();
+        if (failure != null && stage == Stage.COMMITTED) {
+            LOG.warn(
+                    "advice or a callback has failed after a transaction of child '{}' had committed",
+                    parts.name(),
+                    failure);
+        }
+        if (observer != null) {
+            observer.ended(failure);
+            observer.left();
+        }
+        return failure;
+    }
+
+    private @Nullable Throwable withAdvice() {
+        Transactions.Code method = () -> CurrentEvent.during(
+                content.key().toString(), () -> parts.listener().invoke(target.bean(), value));
+        try {
+            var unused = boundary == null ? method.run() : boundary.call(target, method, this::inTransaction);
+            return inside;
+        } catch (Throwable e) {
+            return e;
+        }
+    }
+
+    private @Nullable Object inTransaction(Transactions.Code method) throws Throwable {
+        if (stage == Stage.COMMITTED) {
+            return null; // advice retries after a callback has failed
+        }
+        inside = null;
+        stage = Stage.NOT_BEGUN;
+        Transaction open = null;
+        CurrentChild current = CurrentChild.enter(parts.name(), List.of());
+        try {
+            open = Objects.requireNonNull(boundary).begin(parts.name());
+            transaction = open;
+            stage = Stage.NOT_COMMITTED;
+            CurrentChild.set(CurrentChild.InTransaction.OPEN); // a call to a child would not roll back
+            method.run();
+            if (!open.mustRollBack(null)) {
+                Transaction committing = open;
+                open = null;
+                committing.commit(this);
+            }
+            return null;
+        } catch (Throwable e) {
+            inside = e;
+            throw e;
+        } finally {
+            ended();
+            if (open != null) {
+                open.rollBack();
+            }
+            CurrentChild.set(CurrentChild.InTransaction.NO);
+            current.leave();
+        }
+    }
+
+    @Override
+    public void writeRow() {
+        Transaction open = Objects.requireNonNull(transaction);
+        if (!open.delete(event)) {
+            throw new NotCommittedException("its event was delivered or discarded meanwhile");
+        }
+        open.writeWithoutRow(parts.name());
+        stage = Stage.IN_DOUBT;
+    }
+
+    @Override
+    public void committed() {
+        stage = Stage.COMMITTED;
+        ended();
+    }
+
+    @Override
+    public void ended() {
+        CurrentChild.set(CurrentChild.InTransaction.ENDED);
+    }
+
+    boolean isTransient(Throwable failure) {
+        return failure instanceof NotCommittedException
+                || parts.transactions().causeOf(failure) != Transactions.Cause.CHILD
+                || (transaction != null && transaction.meetsSetback(failure));
+    }
+
+    String explain(Throwable failure) {
+        return LogText.explain(failure) + (transaction == null ? "" : transaction.explain(failure));
+    }
+}

@@ -1,0 +1,33 @@
+package io.github.distributedsupervisor.internal.events;
+
+import io.github.distributedsupervisor.internal.child.ProcessOwner;
+import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.support.Timer;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+
+/**
+ * What one instance of a listener's child works with.
+ *
+ * @param threads runs its methods and statements
+ */
+record ListenerParts(
+        String name,
+        long incarnation,
+        ListenerType type,
+        ProcessServices services,
+        ProcessOwner host,
+        Transactions transactions,
+        MessageTable table,
+        Timer threads) {
+
+    DurableListener listener() {
+        return type.listener();
+    }
+
+    Time time() {
+        return services.time();
+    }
+}

@@ -1,0 +1,48 @@
+package io.github.distributedsupervisor.internal.events;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The type of the one child that owns a listener.
+ *
+ * @param interval the least time between the beginnings of two attempts
+ */
+public record ListenerType(DurableListener listener, int concurrency, Duration interval)
+        implements DurableListener.Factory {
+
+    private static final Duration IDLE = Duration.ofMinutes(10);
+
+    /**
+     * The child sleeps only when the interval is over, and then expires, so that a listener which was removed leaves nothing.
+     *
+     * @param drainTime the methods that are running get three quarters of it, so that the child can still leave in time
+     */
+    public void registerWith(DistributedSupervisorBuilder builder, Duration drainTime) {
+        String name = listener.names().get(0);
+        builder.childType(name, this)
+                .onDemand(ChildSpec.of(name)
+                        .passivateAfter(IDLE.plus(interval))
+                        .expireAfter(IDLE.plus(interval))
+                        .shutdown(Shutdown.timeout(drainTime.minus(drainTime.dividedBy(4))))
+                        .intensity(RestartIntensity.MOST, Duration.ofMillis(1)));
+    }
+
+    @Override
+    public Child create(List<@Nullable Object> arguments) {
+        return new ListenerChild(this);
+    }
+
+    /** So its events take none of the threads of calls. */
+    @Override
+    public boolean isUrgent() {
+        return true;
+    }
+}

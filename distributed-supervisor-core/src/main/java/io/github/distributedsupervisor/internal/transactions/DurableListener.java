@@ -1,0 +1,42 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A method of a bean that gets events through the table of durable messages. Any thread. */
+public interface DurableListener {
+
+    /** Follows the name of a listener in the name of its child. */
+    String ID = "events";
+
+    /** The current one first, and then those under which events may still wait. */
+    List<String> names();
+
+    /** The class of the bean, without its proxy. */
+    Class<?> beanClass();
+
+    /** Has the event as its one parameter. */
+    Method method();
+
+    Object bean();
+
+    /** Calls the method with its advice. */
+    @Nullable
+    Object invoke(Object bean, Object event) throws Throwable;
+
+    /** The factory of the child that owns a listener. */
+    interface Factory extends ChildFactory {
+        DurableListener listener();
+    }
+
+    /** Saves an event for a listener, by the rules for sending a message. */
+    interface Publisher {
+        void publish(String listener, Method method, Object event);
+    }
+
+    /** Takes the place of a child where {@link Transactions} asks for one. */
+    record Target(Object bean) implements Child {}
+}

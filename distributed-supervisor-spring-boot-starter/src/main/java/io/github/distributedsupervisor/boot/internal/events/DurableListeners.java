@@ -1,0 +1,187 @@
+package io.github.distributedsupervisor.boot.internal.events;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.internal.events.ListenerType;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Gives the supervisor a type of children for each durable listener, and gives Spring a listener that saves its events. */
+public final class DurableListeners implements EventListenerFactory, Ordered {
+
+    private static final Logger LOGGER = LogText.logger(DurableListeners.class);
+
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final SingletonSupplier<List<BeanListener>> listeners = SingletonSupplier.of(this::find);
+    private volatile @Nullable DistributedSupervisor supervisor;
+
+    public DurableListeners(ConfigurableListableBeanFactory beanFactory) {
+        this.beanFactory = beanFactory;
+    }
+
+    public List<BeanListener> all() {
+        return listeners.obtain();
+    }
+
+    /** Creates no bean, because a listener may need the supervisor. */
+    private List<BeanListener> find() {
+        List<BeanListener> found = new ArrayList<>();
+        for (String name : beanFactory.getBeanNamesForType(Object.class, true, false)) {
+            Class<?> type = classOf(name);
+            if (type != null
+                    && !type.getName().startsWith("org.springframework.boot.")
+                    && !ScopedProxyUtils.isScopedTarget(name)
+                    && AnnotationUtils.isCandidateClass(type, DurableEventListener.class)) {
+                Supplier<Object> bean = SingletonSupplier.of(() -> prepare(name));
+                methodsOf(type)
+                        .forEach((method, annotation) ->
+                                found.add(new BeanListener(name, type, method, annotation, bean)));
+            }
+        }
+        for (BeanListener listener : found) {
+            listener.check();
+            if (!beanFactory.isSingleton(listener.beanName())) {
+                throw listener.refusal(
+                        "belongs to a child or a prototype",
+                        "Move it to a singleton bean, which can send a message to a child.");
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Class<?> classOf(String name) {
+        Class<?> type = beanFactory.getType(name, false);
+        type = type != null && Proxy.isProxyClass(type) ? AutoProxyUtils.determineTargetClass(beanFactory, name) : type;
+        return type == null ? null : ClassUtils.getUserClass(type);
+    }
+
+    private static Map<Method, DurableEventListener> methodsOf(Class<?> type) {
+        try {
+            MethodIntrospector.MetadataLookup<DurableEventListener> lookup =
+                    method -> AnnotatedElementUtils.findMergedAnnotation(method, DurableEventListener.class);
+            return MethodIntrospector.selectMethods(type, lookup);
+        } catch (IllegalStateException | LinkageError e) {
+            LOGGER.debug("The methods of {} name a missing class, so Spring ignores them too", type, e);
+            return Map.of();
+        }
+    }
+
+    private Object prepare(String name) {
+        Object bean = beanFactory.getBean(name);
+        TurnInterceptor.addTo(bean);
+        return bean;
+    }
+
+    public void registerWith(
+            DistributedSupervisorBuilder builder, SupervisorProperties properties, Set<String> childTypes) {
+        Map<String, SupervisorProperties.MessageType> unused =
+                new TreeMap<>(properties.messages().types());
+        Map<String, Object> owners = new HashMap<>();
+        childTypes.forEach(type -> owners.put(type, "a type of children"));
+        for (BeanListener listener : all()) {
+            List<String> keys = unused.keySet().stream()
+                    .filter(key ->
+                            MessagePolicies.names(key, listener.annotation().value()))
+                    .toList();
+            ListenerType type = listener.typeWith(keys.isEmpty() ? null : unused.get(keys.get(0)));
+            keys.forEach(unused::remove);
+            for (String name : listener.names()) {
+                Object earlier = owners.putIfAbsent(name, listener);
+                if (earlier != null) {
+                    throw listener.refusal(
+                            "has the name '" + name + "', and so has " + earlier, "Give one of them another name.");
+                }
+            }
+            type.registerWith(builder, properties.drainTimeout());
+            String eventPackage = listener.method().getParameterTypes()[0].getPackageName();
+            if (!eventPackage.startsWith("java.")) {
+                builder.messagePackage(eventPackage);
+            }
+        }
+        unused.values().removeIf(each -> each.rate() == null);
+        unused.keySet()
+                .forEach(key -> LOGGER.warn(
+                        "distributed-supervisor.messages.types.{}.rate has no effect, because no durable listener has that name.",
+                        key));
+    }
+
+    public void publishTo(DistributedSupervisor first) {
+        supervisor = first;
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE + 1;
+    }
+
+    @Override
+    public boolean supportsMethod(Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, DurableEventListener.class);
+    }
+
+    @Override
+    public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
+        String name = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(
+                        AopUtils.getMostSpecificMethod(method, type), DurableEventListener.class))
+                .value();
+        if (all().stream()
+                .noneMatch(each -> each.beanName().equals(beanName)
+                        && each.annotation().value().equals(name))) {
+            throw new InvalidSupervisorSetupException(
+                    "The durable listener '" + name + "' is found too late, because the definition of the bean '"
+                            + beanName + "' does not tell its class.",
+                    "Let its @Bean method return " + type.getName() + ".");
+        }
+        return new ApplicationListenerMethodAdapter(beanName, type, method) {
+            @Override
+            public boolean supportsAsyncExecution() {
+                return false; // only the thread of the publisher has its transaction
+            }
+
+            @Override
+            protected @Nullable Object doInvoke(@Nullable Object... arguments) {
+                publisher(name).publish(name, method, Objects.requireNonNull(arguments[0]));
+                return null;
+            }
+        };
+    }
+
+    private DurableListener.Publisher publisher(String listener) {
+        DistributedSupervisor first = supervisor;
+        if (first == null) {
+            throw new IllegalStateException("the event cannot be saved for the durable listener '" + listener
+                    + "', because the supervisor of the starter is disabled, or replaced by another bean");
+        }
+        return (DurableListener.Publisher) first.messages();
+    }
+}

@@ -1,0 +1,6 @@
+package io.github.distributedsupervisor.compatibility.plainspring;
+
+import io.github.distributedsupervisor.SupervisedEntity;
+
+@SupervisedEntity("desk-entity")
+class DeskEntity extends DeskChild {}
