@@ -30,6 +30,8 @@ final class WaitsAndQueues {
             "NodeRuntime",
             "Registry", // clearing or measuring the map, on a thread for the store or for reads: Hazelcast's call
             // timeout
+            "EventDelivery", // a minute for a permit
+            "EventQueue", // in onStop, whose limit interrupts the methods and then abandons the child
             "TransactionQueue", // a permit for the transaction after a method: 2 s
             "TransactionOfTurn", // a change of the host, before the row is written: 2 s
             "SplitMerge", // children to stop before a merge: 5 s

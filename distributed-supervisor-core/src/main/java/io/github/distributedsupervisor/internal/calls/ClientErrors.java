@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import java.util.Optional;
+
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -16,28 +18,32 @@ public final class ClientErrors {
 
     /** Runs user code. */
     public static boolean isOne(Throwable failure) {
-        try {
-            Class<?> response =
-                    Class.forName(RESPONSE, false, failure.getClass().getClassLoader());
-            Method status = response.getMethod("getStatusCode");
-            Method is4xx = status.getReturnType().getMethod("is4xxClientError");
-            if (response.isInstance(failure)) {
-                return (boolean) is4xx.invoke(status.invoke(failure));
-            }
-            Annotation found = annotationOf(failure.getClass());
-            return found != null
-                    && ((boolean) is4xx.invoke(
-                                    found.annotationType().getMethod("value").invoke(found))
-                            || (boolean) is4xx.invoke(
-                                    found.annotationType().getMethod("code").invoke(found)));
-        } catch (ReflectiveOperationException e) {
-            return false; // the application has no Spring Web
+        Optional<Class<?>> response = typesOf(failure.getClass()).filter(type -> type.getName().equals(RESPONSE)).findFirst();
+        if (response.isPresent()) {
+            return is4xx(response.get(), "getStatusCode", failure);
         }
+        Annotation found = annotationOf(failure.getClass());
+        return found != null && Stream.of("value", "code").anyMatch(name -> is4xx(found.annotationType(), name, found));
+    }
+
+    private static boolean is4xx(Class<?> type, String getter, Object owner) {
+        try {
+            Method status = type.getMethod(getter);
+            Object code = status.invoke(owner);
+            return code != null && (boolean) status.getReturnType().getMethod("is4xxClientError").invoke(code);
+        } catch (ReflectiveOperationException e) {
+            return false; // without a status, it is a crash
+        }
+    }
+
+    private static Stream<Class<?>> typesOf(Class<?> type) {
+        Stream<Class<?>> parents = Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()));
+        return Stream.concat(Stream.of(type), parents.flatMap(ClientErrors::typesOf));
     }
 
     /** Also as an annotation of an annotation. */
     private static @Nullable Annotation annotationOf(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        return typesOf(type)
                 .flatMap(each -> Stream.of(each.getDeclaredAnnotations()))
                 .flatMap(each -> Stream.concat(
                         Stream.of(each), Stream.of(each.annotationType().getAnnotations())))
