@@ -52,6 +52,8 @@ public final class DeliveryBenchmark {
                 DeliveryNode.Kind.SUPERVISOR,
                 1,
                 database.option(true),
+                // a release would find it in this jar
+                "-Dspring.autoconfigure.exclude=io.github.distributedsupervisor.boot.autoconfigure.DurableListenerAutoConfiguration",
                 "-Ddistributed-supervisor.defaults=" + defaults,
                 "-Ddistributed-supervisor.cluster.name=delivery-" + defaults);
     }
