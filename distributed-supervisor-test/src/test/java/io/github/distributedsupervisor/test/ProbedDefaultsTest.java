@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import java.time.Duration;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,11 +59,30 @@ class ProbedDefaultsTest {
     @ParameterizedTest
     @CsvSource({"V0_3, true", "V0_4, false"})
     void defaultsDecideWhetherACrashTakesBackAReminder(Defaults defaults, boolean ships) {
-        ChildProbe<OrderChild> probe =
-                ChildProbe.of(OrderChild.class).defaults(defaults).start();
+        ChildProbe<OrderChild> probe = ChildProbe.of(OrderChild.class).defaults(defaults);
 
+        assertThat(shipsAfterCrash(probe)).isEqualTo(ships);
+    }
+
+    @Nested
+    @ChildTest(defaults = "v0.5")
+    class WithAnnotation {
+
+        @Test
+        void theClassChoosesTheDefaults(ChildProbe<OrderChild> probe) {
+            assertThat(shipsAfterCrash(probe)).isFalse();
+        }
+
+        @Test
+        @ChildTest(defaults = "v0.3")
+        void aMethodOverridesThem(ChildProbe<OrderChild> probe) {
+            assertThat(shipsAfterCrash(probe)).isTrue();
+        }
+    }
+
+    private static boolean shipsAfterCrash(ChildProbe<OrderChild> probe) {
+        probe.start();
         assertThatThrownBy(probe.as(Order.class)::payAndCrash).isInstanceOf(ChildInvocationException.class);
-
-        assertThat(probe.as(Order.class).ships()).isEqualTo(ships);
+        return probe.as(Order.class).ships();
     }
 }
