@@ -248,7 +248,8 @@ public final class Messenger {
             observed.whenCompleteAsync(
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
-        List<String> senders = callers.isEmpty() ? CurrentChild.waiting() : callers;
+        TimeoutCauses.Caller caller = new TimeoutCauses.Caller(
+                callers.isEmpty() ? CurrentChild.waiting() : callers, causes.transactions.ofTimeout());
         Pending pending = new Pending(
                 repeatable == null ? call.kind() : Envelope.Kind.INVOKE_ONCE,
                 sent,
@@ -259,10 +260,11 @@ public final class Messenger {
                     if (sending != null && reply instanceof Reply.Failed) {
                         asText.set(failureOf(name, reply));
                     }
-                    complete(call, repeatable, answer, reply, failure, senders);
+                    complete(call, repeatable, answer, reply, failure, caller);
                 }));
         pending.repeatable = repeatable;
         send(name, pending, sending);
+        causes.transactions.called(name);
     }
 
     private @Nullable RepeatableCall repeatableOf(Call call, Map<String, String> context) {
@@ -320,7 +322,7 @@ public final class Messenger {
             CompletableFuture<@Nullable Object> answer,
             @Nullable Reply given,
             @Nullable RuntimeException failure,
-            List<String> senders) {
+            TimeoutCauses.Caller caller) {
         try {
             Reply kept =
                     repeatable == null ? null : repeatable.lastReply(call.message(), calls, codec, time.epochMillis());
@@ -332,7 +334,7 @@ public final class Messenger {
             RuntimeException unanswered =
                     reply instanceof Reply.Lost ? failureOf(call.name(), reply) : reply == null ? failure : null;
             Exception thrown = unanswered != null
-                    ? causes.explain(unanswered, call.name(), senders)
+                    ? causes.explain(unanswered, call.name(), caller)
                     : failureOf(call.name(), reply, call.declared());
             answer.completeExceptionally(repeatable == null ? thrown : repeatable.explain(thrown, reply, call.name()));
         } catch (Throwable e) {

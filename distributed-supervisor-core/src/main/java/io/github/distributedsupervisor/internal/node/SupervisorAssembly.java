@@ -67,6 +67,7 @@ import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.messaging.Bottlenecks;
+import io.github.distributedsupervisor.internal.messaging.CallerTransactions;
 import io.github.distributedsupervisor.internal.messaging.Channels;
 import io.github.distributedsupervisor.internal.messaging.ClusterStreams;
 import io.github.distributedsupervisor.internal.messaging.MessageSender;
@@ -312,8 +313,11 @@ public final class SupervisorAssembly {
                 new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), space)));
         HostList hostList = new HostList(settings.nodes(), directory);
         Bottlenecks bottlenecks = new Bottlenecks(directory, time);
+        CallerTransactions callers = new CallerTransactions(
+                plan.store() instanceof ClusterDatabase database ? database::writingTransaction : () -> null,
+                types::isTransactionalEntity);
         TimeoutCauses causes = new TimeoutCauses(
-                host, settings.childThreads(), threads::childrenWait, hostList::problem, bottlenecks, time);
+                host, settings.childThreads(), threads::childrenWait, hostList::problem, bottlenecks, callers, time);
         Messenger messenger = new Messenger(
                 channels.get(),
                 streams,

@@ -30,6 +30,11 @@ public interface ClusterDatabase extends ChildStore, Refusing {
     /** The rows as the owners of the children, for the node with this id; empty when all records are to stay in memory. */
     Optional<RowTable> rowsFor(String node);
 
+    /** The name of the application's transaction on this thread, which can be empty. Null if there is none, or it only reads. */
+    default @Nullable String writingTransaction() {
+        return null;
+    }
+
     /** Null when this database has no durable messages. Does not block. */
     default @Nullable MessageTable messages() {
         return null;

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The store of one supervisor in the database mode.
@@ -98,5 +100,13 @@ public record JdbcClusterDatabase(
     @Override
     public void forget(String name) {
         throw new UnsupportedOperationException(ONLY_FENCED);
+    }
+
+    @Override
+    public @Nullable String writingTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
+                : null;
     }
 }
