@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -44,7 +45,7 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
     static HazelcastInstance start(
             OwnMember member, Config config, SupervisorProperties properties, ApplicationContext context) {
         DatabaseMode mode = context.getBeanProvider(DatabaseMode.class).getIfAvailable();
-        if (mode == null || properties.cluster().type() != ClusterType.DATABASE) {
+        if (mode == null || properties.cluster().type() != ClusterType.DATABASE || TrainingRun.isActive()) {
             return member.create(config);
         }
         // The stores wait for migrations, such as those of Flyway. With this property they also wait for JPA, which

@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -178,7 +179,7 @@ class SupervisorFactory {
     }
 
     private @Nullable ChildStores stores() {
-        if (first.store().type() == StoreType.NONE) {
+        if (first.store().type() == StoreType.NONE || TrainingRun.isActive()) {
             return null;
         }
         ChildStores stores = beanFactory.getBeanProvider(ChildStores.class).getIfAvailable();
@@ -187,7 +188,8 @@ class SupervisorFactory {
                     ClusterType.IS_DATABASE + NO_DATA_SOURCE,
                     "Add spring-boot-starter-jdbc and the driver of your database, for development com.h2database:h2."
                             + " With several DataSource beans, mark one with @Primary, or name one"
-                            + " supervisorStoreDataSource.");
+                            + " supervisorStoreDataSource. For a test that needs no children, set"
+                            + " distributed-supervisor.enabled=false.");
         }
         if (stores == null) {
             throw new InvalidSupervisorSetupException(

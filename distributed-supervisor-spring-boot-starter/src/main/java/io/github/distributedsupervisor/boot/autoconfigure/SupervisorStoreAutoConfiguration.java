@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.ChildStoreSchema;
 import io.github.distributedsupervisor.boot.internal.store.Indexes;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
@@ -58,6 +59,9 @@ class SupervisorStoreAutoConfiguration {
 
     @Bean
     ChildStoreSchema childStoreSchema(SupervisorProperties properties, DatabaseMode databaseMode) {
+        if (TrainingRun.isActive()) {
+            return new ChildStoreSchema(dataSource, properties.store());
+        }
         if (properties.cluster().type() == ClusterType.DATABASE) {
             databaseMode.requireFittingDatabase(); // before anyone is told to write a script for the table
             return new ChildStoreSchema(dataSource, databaseMode.store());
@@ -96,6 +100,11 @@ class SupervisorStoreAutoConfiguration {
             SupervisorProperties properties,
             ConfigurableListableBeanFactory beanFactory,
             Environment environment) {
+        if (TrainingRun.isActive()) {
+            return (cluster, supervisor) -> {
+                throw new IllegalStateException("a training run has no store");
+            };
+        }
         if (!isDevelopment(properties, beanFactory, environment)) {
             VolatileDatabase.refuse(dataSource, isOfSpringBoot(beanFactory), environment);
         }

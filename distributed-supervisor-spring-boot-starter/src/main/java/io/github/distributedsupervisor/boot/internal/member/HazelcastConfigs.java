@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Cluster;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.internal.support.LogText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +50,9 @@ public final class HazelcastConfigs {
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         String serviceDns = cluster.kubernetes().serviceDns();
-        if (cluster.type() == ClusterType.DATABASE) {
+        if (TrainingRun.isActive()) {
+            network.getInterfaces().setEnabled(true).addInterface(LOOPBACK);
+        } else if (cluster.type() == ClusterType.DATABASE) {
             DatabaseDiscovery.PROPERTIES.forEach((name, value) -> setIfUnset(config, name, value));
             network.getInterfaces().setEnabled(true).addInterface(networkInterface(cluster));
         } else if (StringUtils.hasText(serviceDns)) {

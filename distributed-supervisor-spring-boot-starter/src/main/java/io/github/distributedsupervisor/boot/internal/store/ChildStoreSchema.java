@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.Store;
+import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,9 @@ public final class ChildStoreSchema extends DataSourceScriptDatabaseInitializer 
     /** Looks for the script only when it is to run. The superclass would insist on it in every mode. */
     @Override
     public boolean initializeDatabase() {
+        if (TrainingRun.isActive()) {
+            return false;
+        }
         String product = product(); // first, because the other checks take a failed connection for an answer
         InitializeSchema mode = store.initializeSchema();
         if (mode == InitializeSchema.NEVER || (mode == InitializeSchema.EMBEDDED && !isEmbeddedDatabase())) {
