@@ -22,6 +22,7 @@ final class Supervisors {
         List<DistributedSupervisor> all = new ArrayList<>();
         beanFactory.getBeanProvider(DistributedSupervisor.class).ifUnique(all::add);
         all.addAll(beanFactory.getBeansOfType(DistributedSupervisor.class).values());
+        all.removeIf(each -> each.name() == null); // a mock in the tests of an application
         return new Supervisors(all);
     }
 

@@ -69,16 +69,23 @@ final class ImpliedSettings {
 
     /** Whether the application has both settings. */
     static boolean apply(Environment environment) {
-        String defaults = textOf(environment, PREFIX + "defaults");
         try {
-            return !defaults.isEmpty()
-                    && Defaults.parse(defaults).includes(Defaults.V0_4)
+            return hasDefaults(environment, Defaults.V0_4)
                     && Binder.get(environment)
                                     .bind(PREFIX + "cluster.type", ClusterType.class)
                                     .orElse(null)
                             == ClusterType.DATABASE;
         } catch (IllegalArgumentException | BindException e) {
             return false; // the binding of all properties reports the wrong value, with its origin
+        }
+    }
+
+    static boolean hasDefaults(Environment environment, Defaults oldest) {
+        String defaults = textOf(environment, PREFIX + "defaults");
+        try {
+            return !defaults.isEmpty() && Defaults.parse(defaults).includes(oldest);
+        } catch (IllegalArgumentException e) {
+            return false; // reported like a wrong type
         }
     }
 

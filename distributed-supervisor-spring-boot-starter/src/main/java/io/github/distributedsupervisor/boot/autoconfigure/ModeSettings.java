@@ -123,7 +123,8 @@ final class ModeSettings {
 
     /** Refuses a supervisor that would run its children whatever the database says. */
     static void requireDatabaseMode(DistributedSupervisor supervisor) {
-        if (supervisor.operations().role().isEmpty()) {
+        // a mock in the tests of an application has no name, and runs nothing
+        if (supervisor.name() != null && SupervisorFactory.roleOf(supervisor).isEmpty()) {
             throw new InvalidSupervisorSetupException(
                     ClusterType.IS_DATABASE + ", but the supervisor '" + supervisor.name()
                             + "' does not use the starter's store: a"

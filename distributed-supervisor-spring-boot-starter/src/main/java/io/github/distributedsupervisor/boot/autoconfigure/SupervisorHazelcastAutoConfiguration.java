@@ -55,6 +55,9 @@ class SupervisorHazelcastAutoConfiguration {
     @Bean
     static BeanFactoryPostProcessor supervisorModeSettings(Environment environment) {
         return beanFactory -> {
+            if (beanFactory.containsBeanDefinition(OWN_CONFIG)) { // otherwise the application names its cluster
+                TestContexts.separate(environment);
+            }
             ImpliedSettings.addTo(environment);
             ModeSettings.check(environment);
         };
@@ -68,6 +71,7 @@ class SupervisorHazelcastAutoConfiguration {
             ObjectProvider<HazelcastConfigCustomizer> customizers) {
         String application = context.getEnvironment().getProperty("spring.application.name");
         Config config = HazelcastConfigs.ownConfig(properties.cluster(), application, context.getClassLoader());
+        TestContexts.allowMorePorts(context.getEnvironment(), config.getNetworkConfig());
         // Spring Boot calls the customizers only for a configuration from a file
         customizers.orderedStream().forEach(customizer -> customizer.customize(config));
         return RecommendedHazelcastSettings.membersOnly(config);
