@@ -51,7 +51,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -66,6 +65,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.javapoet.ClassName;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 /** Bean methods for children and {@code @OncePerCluster} work after ahead-of-time compilation. */
 @Tag("slow")
@@ -203,13 +203,13 @@ class AheadOfTimeTest {
         DataSourceAutoConfiguration.class,
         JdbcTemplateAutoConfiguration.class,
         DataSourceTransactionManagerAutoConfiguration.class,
-        TransactionAutoConfiguration.class,
         SupervisorHazelcastAutoConfiguration.class,
         HazelcastAutoConfiguration.class,
         SupervisorStoreAutoConfiguration.class,
         SupervisorAutoConfiguration.class,
         DurableListenerAutoConfiguration.class
     })
+    @EnableTransactionManagement(proxyTargetClass = true)
     static class WithEntities {}
 
     /** Called by reflection, in the new class loader. */
