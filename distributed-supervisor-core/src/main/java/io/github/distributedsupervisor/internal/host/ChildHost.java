@@ -78,7 +78,7 @@ public class ChildHost implements ProcessOwner {
         this.children = new HostedChildren(new ChildCatalog(parts.node(), records::sleeping));
         this.time = parts.time();
         this.receivers = new Receivers(parts);
-        this.failedMessages = new FailureReports(time, parts.events());
+        this.failedMessages = new FailureReports(LOG, time, parts.events());
         this.setbacks = new LimitedWarnings(LOG, time, 10, Duration.ofSeconds(10));
         this.events = new ChildEvents(parts.events());
         this.mailboxSpace = new SharedSpace(settings.messageMemory());

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.GroupedWarnings;
-import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
@@ -10,6 +9,7 @@ import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /** Tells the log and the listeners of failed durable messages. Any thread. */
 public final class FailureReports {
@@ -20,8 +20,8 @@ public final class FailureReports {
     private final GroupedWarnings warnings;
     private final EventDispatcher events;
 
-    FailureReports(Time time, EventDispatcher events) {
-        this.warnings = new GroupedWarnings(LogText.logger(ChildHost.class), time);
+    FailureReports(Logger log, Time time, EventDispatcher events) {
+        this.warnings = new GroupedWarnings(log, time);
         this.events = events;
     }
 
