@@ -35,7 +35,7 @@ public final class ChildProbe<C extends Child> {
     private final ChildFactory factory;
     private ChildSpec spec;
     private Defaults defaults;
-    private @Nullable ProbedLife life;
+    private @Nullable LoneChild lone;
 
     private ChildProbe(Class<C> type, ChildFactory factory) {
         this.type = type;
@@ -75,7 +75,7 @@ public final class ChildProbe<C extends Child> {
      * @return this
      */
     public ChildProbe<C> spec(UnaryOperator<ChildSpec> change) {
-        if (life != null) {
+        if (lone != null) {
             throw new IllegalStateException("change the spec before start");
         }
         spec = change.apply(spec);
@@ -89,7 +89,7 @@ public final class ChildProbe<C extends Child> {
      * @return this
      */
     public ChildProbe<C> defaults(Defaults version) {
-        if (life != null) {
+        if (lone != null) {
             throw new IllegalStateException("choose the defaults before start");
         }
         defaults = version;
@@ -105,19 +105,23 @@ public final class ChildProbe<C extends Child> {
      *     throws an exception. An answer that {@code onStart} of a transactional child throws is passed on instead
      */
     public ChildProbe<C> start(@Nullable Object... arguments) {
-        if (life != null && life.status() != null) {
+        if (lone != null && lone.life.status() != null) {
             throw new IllegalStateException("the child has started already");
         }
-        life = new ProbedLife(spec.args(arguments), factory, type, defaults);
-        life.begin();
+        lone = new LoneChild(spec.args(arguments), factory, type, defaults);
+        lone.life.begin();
         return this;
     }
 
     private ProbedLife life() {
-        if (life == null) {
+        return lone().life;
+    }
+
+    private LoneChild lone() {
+        if (lone == null) {
             throw new IllegalStateException("start the child first");
         }
-        return life;
+        return lone;
     }
 
     /**
@@ -127,7 +131,7 @@ public final class ChildProbe<C extends Child> {
      * @throws IllegalStateException when the child does not run
      */
     public C child() {
-        return type.cast(life().child());
+        return type.cast(lone().child());
     }
 
     /**
@@ -202,7 +206,7 @@ public final class ChildProbe<C extends Child> {
      * @return the messages, oldest first
      */
     public List<SentMessage> sentMessages() {
-        return life().messages.sent();
+        return lone().messages.sent();
     }
 
     /**
@@ -215,8 +219,8 @@ public final class ChildProbe<C extends Child> {
      */
     public <T> T messages(Class<T> api) {
         ProbedLife receiver = life();
-        receiver.requireTransactional();
-        return receiver.messages.to(receiver.name(), api, receiver::deliverMessages);
+        lone().requireTransactional();
+        return lone().messages.to(receiver.name(), api, receiver::deliverMessages);
     }
 
     /**
@@ -224,7 +228,7 @@ public final class ChildProbe<C extends Child> {
      * caller gets an exception. Each call of this method and the next two hits one commit, in their order.
      */
     public void failNextCommit() {
-        life().planFault(Fault.REFUSED);
+        lone().planFault(Fault.REFUSED);
     }
 
     /**
@@ -233,12 +237,12 @@ public final class ChildProbe<C extends Child> {
      * with {@code @Once} or a {@code @RequestKey} is repeated instead.
      */
     public void loseNextCommit() {
-        life().planFault(Fault.LOST);
+        lone().planFault(Fault.LOST);
     }
 
     /** Like {@link #loseNextCommit}, but the turn has committed, and only the answer of the database is lost. */
     public void loseNextCommitAnswer() {
-        life().planFault(Fault.ANSWER_LOST);
+        lone().planFault(Fault.ANSWER_LOST);
     }
 
     /** Moves the child as if to another node: its state is captured, encoded, decoded and restored. */

@@ -10,27 +10,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** A call of a child that is tested alone. The child reacts to a request or a cancellation before that returns. */
-record ProbedCall(ProbedLife life, Object message, List<Class<?>> declared) implements MethodCall {
+/** A call of a child that runs without a cluster. The child reacts to a request or a cancellation before that returns. */
+record ProbedCall(ProbedTarget target, Object message, List<Class<?>> declared) implements MethodCall {
 
     @Override
     public String child() {
-        return life.name();
+        return target.name();
     }
 
     @Override
     public CompletableFuture<@Nullable Object> send(
             Envelope.Kind kind, Map<String, String> headers, @Nullable CompletableFuture<?> end) {
-        return life.ask(kind, message, declared, headers);
+        return target.ask(kind, message, declared, headers);
     }
 
     @Override
     public Exception failureOf(Reply reply) {
-        return life.failureOf(reply, declared);
+        return target.failureOf(reply, declared);
     }
 
     @Override
     public CompletableFuture<@Nullable Object> sendCancellable() {
+        ProbedLife life = target.life();
         CompletableFuture<@Nullable Object> sent = life.streams.cancellable(this);
         CompletableFuture<@Nullable Object> answer = sent.copy();
         var unused = answer.whenCompleteAsync(
@@ -45,6 +46,7 @@ record ProbedCall(ProbedLife life, Object message, List<Class<?>> declared) impl
     @Override
     public Flow.Publisher<Object> publisher() {
         return subscriber -> {
+            ProbedLife life = target.life();
             life.streams.publisher(this).subscribe(new Prompt(subscriber, life.thread));
             life.thread.runAll();
         };

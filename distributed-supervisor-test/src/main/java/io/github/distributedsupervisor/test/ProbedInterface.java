@@ -10,20 +10,20 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Implements an interface by sending each call as a message to a child that is tested alone. */
+/** Implements an interface by sending each call as a message to a child that runs without a cluster. */
 final class ProbedInterface implements InvocationHandler {
 
     private final TypedMethods methods;
-    private final ProbedLife life;
+    private final ProbedTarget target;
 
-    private ProbedInterface(Class<?> type, ProbedLife life) {
+    private ProbedInterface(Class<?> type, ProbedTarget target) {
         this.methods = TypedMethods.of(type);
-        this.life = life;
+        this.target = target;
     }
 
-    static <T> T proxy(Class<T> type, ProbedLife life) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new ProbedInterface(type, life)));
+    static <T> T proxy(Class<T> type, ProbedTarget target) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new ProbedInterface(type, target)));
     }
 
     @Override
@@ -36,18 +36,18 @@ final class ProbedInterface implements InvocationHandler {
         @Nullable Object[] message = plan.message(arguments);
         switch (plan.way()) {
             case CAST -> {
-                life.tell(Kind.INVOKE_CAST, message);
+                target.tell(Kind.INVOKE_CAST, message);
                 return null;
             }
             case ASYNC -> {
-                return plan.answerOf(new ProbedCall(life, message, plan.exceptions()));
+                return plan.answerOf(new ProbedCall(target, message, plan.exceptions()));
             }
             case COMPOSE -> {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             default -> {
                 try {
-                    return life.call(Kind.INVOKE, message, plan.exceptions());
+                    return target.call(Kind.INVOKE, message, plan.exceptions());
                 } catch (ExecutionException e) {
                     throw Objects.requireNonNull(e.getCause());
                 }
@@ -66,6 +66,6 @@ final class ProbedInterface implements InvocationHandler {
 
     @Override
     public String toString() {
-        return "probe of " + life.name();
+        return "probe of " + target.name();
     }
 }

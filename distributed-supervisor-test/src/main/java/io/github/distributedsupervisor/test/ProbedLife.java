@@ -1,11 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.Child;
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
-import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.RestartBackOff;
-import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -22,17 +18,13 @@ import io.github.distributedsupervisor.internal.child.InstanceEnd;
 import io.github.distributedsupervisor.internal.child.InstanceMaker;
 import io.github.distributedsupervisor.internal.child.OnceCall;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
-import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.child.RestartDelay;
 import io.github.distributedsupervisor.internal.child.RunningChild;
-import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.ChildHost;
-import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.HostedChild;
-import io.github.distributedsupervisor.internal.messaging.Messenger;
 import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.protocol.Reply;
@@ -45,62 +37,55 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.FailureText;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
-import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
-import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.spi.StoredChild;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
-import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
-import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Modifier;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one child on the thread of a test, in the {@link ChildHost} that a supervisor uses. This class replaces the rest
  * of the cluster: it keeps the record, claims the child, and sends messages.
  */
-final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions.RowLocks {
+final class ProbedLife implements RecordSaves, ProbedTarget, MemoryTransactions.RowLocks {
 
-    private static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
+    static final SupervisorNode NODE = new SupervisorNode("probe", "probe", "127.0.0.1:0", true, false, null);
     private static final Duration NEVER = Duration.ofDays(36_500);
     private static final long LONGEST_SETBACK_MILLIS = 1_000;
 
     /** Ends the deliveries to a child that always meets a conflict. */
     private static final int MOST_HINTS = 100;
 
-    private final ChildSpec spec;
-    private final ChildFactory factory;
-    private final HandTime time = new HandTime();
-    final TestThread thread = new TestThread();
+    private final ProbedWorld world;
+    private final String name;
+    /** The spec of the child that the next message starts after an end; null for none. */
+    private final @Nullable StoredSpec template;
+
+    private final HandTime time;
+    final TestThread thread;
     private final MessageCodec codec;
     private final CallRules calls;
-    private final ChildHost host;
+    final ChildHost host;
     final Streams streams;
     private final Transactions transactions;
-    final ProbedMessages messages;
-    private final CommitFaults faults = new CommitFaults();
-    /** Null unless the child is transactional. */
+    /** Null for a child that is alone and not transactional. */
     private final @Nullable ProbedRepeats repeats;
 
     /** Such a child has a row, and some of its answers wait for that. */
@@ -112,7 +97,6 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     /** What has ended the last instance. */
     private InstanceEnd crash = InstanceEnd.CRASH;
 
-    private @Nullable Child child;
     private @Nullable StopReason stopReason;
     private @Nullable Throwable failure;
     private long session;
@@ -120,32 +104,35 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     /** The number of the next message. Each claim creates a new mailbox, which begins with 0. */
     private long sequence;
 
-    ProbedLife(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
-        this.spec = spec;
-        this.factory = factory;
-        this.fastFailover = ChildClass.of(type).fastFailover();
-        this.repeats = ChildClass.of(type).transactional() ? new ProbedRepeats(this, type) : null;
-        this.codec = new DefaultCodec(type.getClassLoader(), Set.of(type.getPackageName()));
-        this.calls = CallRules.plain(type.getClassLoader(), Set.of(type.getPackageName()), codec, defaults);
+    ProbedLife(
+            ProbedWorld world,
+            StoredSpec spec,
+            Function<StoredSpec, InstanceMaker> makers,
+            Class<?> type,
+            @Nullable StoredSpec template) {
+        this.world = world;
+        this.name = spec.name();
+        this.template = template;
+        this.time = world.time();
+        this.thread = world.threads().get();
+        this.codec = world.codec();
+        this.calls = world.calls();
+        this.record = created(spec, null, time);
+        this.fastFailover = world.isShared() || ChildClass.of(type).fastFailover();
+        this.repeats = world.isShared() || ChildClass.of(type).transactional() ? new ProbedRepeats(this, type) : null;
         this.streams = ProbedStreams.of(codec, thread, time);
-        this.messages = new ProbedMessages(codec, time, type);
-        this.transactions = new MemoryTransactions(new TransactionsWithoutSql(), this, messages.table);
+        this.transactions = new MemoryTransactions(world.application().get(), this, world.messages());
         ProcessServices services = new ProcessServices(
                 thread,
                 time.timer(),
                 codec,
-                SizeLimits.NONE,
+                world.settings().sizeLimits(),
                 time,
-                () -> {
-                    if (repeats == null) {
-                        throw new IllegalStateException(ProbedMessages.NO_SUPERVISOR);
-                    }
-                    return messages.supervisor();
-                },
+                world.supervisor(),
                 () -> NODE,
-                name -> new ProbedRef(this),
+                Objects.requireNonNullElse(world.refs(), any -> new ProbedRef(this)),
                 error -> {},
-                "",
+                world.name(),
                 null,
                 () -> true,
                 calls);
@@ -157,25 +144,42 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
                         claimed.incarnation(),
                         mailbox,
                         services,
-                        this,
+                        makers.apply(claimed.spec()),
                         streams.invoker(),
                         new ChildThreads(thread, task -> {}, false)),
                 new ProbedNode(),
-                new EventDispatcher(List.of(), Thread::new),
+                world.events(),
                 time,
                 time,
-                ProbedNode.SETTINGS));
-        ChildFactory times =
-                !ChildClass.of(type).declared().annotation().isEmpty() && !Modifier.isAbstract(type.getModifiers())
-                        ? new ReflectiveChildFactory(type)
-                        : factory;
-        StoredSpec stored = StoredSpec.of(
-                ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
-                name(),
-                new byte[0],
-                RestartIntensity.DEFAULT);
+                world.settings()));
+    }
+
+    private static ChildRecord created(StoredSpec spec, @Nullable ChildRecord previous, HandTime time) {
         long now = time.epochMillis();
-        this.record = ChildRecord.create(RunPlanner.begin(stored, now), null, NODE.id(), UUID.randomUUID(), now);
+        return ChildRecord.create(RunPlanner.begin(spec, now), previous, NODE.id(), UUID.randomUUID(), now);
+    }
+
+    /** Starts the successor of a child that has ended. */
+    void beginAgain(StoredSpec spec) {
+        record = created(spec, record, time);
+        sequence = 0;
+        begin();
+    }
+
+    /** Returns whether a child has started on demand in the place of one that has ended. */
+    boolean revive() {
+        if (record.live() || template == null) {
+            return false;
+        }
+        beginAgain(template);
+        return true;
+    }
+
+    private void store(ChildRecord next) {
+        if (record.live() && !next.live()) {
+            world.ended().accept(record);
+        }
+        record = next;
     }
 
     /** Notes the failures of the child, and how it ended by itself. */
@@ -231,31 +235,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     }
 
     @Override
-    public Child make() throws Exception {
-        Object arguments = codec.decode(codec.encode(spec.arguments().toArray()));
-        child = factory.create(Arrays.asList((Object[]) Objects.requireNonNull(arguments)));
-        return child;
-    }
-
-    @Override
-    public Set<String> answers() {
-        return spec.answers();
-    }
-
-    @Override
-    public ChildFactory factory() {
-        return factory;
-    }
-
-    @Override
-    public void dispose(Child disposed) {
-        factory.destroy(disposed);
-        child = null;
-    }
-
-    @Override
     public CompletableFuture<Outcome> compareAndSet(@Nullable ChildRecord expected, ChildRecord update) {
-        record = update;
+        store(update);
         restarts = Math.max(restarts, update.history().restarts()); // a tombstone has no history
         if (update.phase() == Phase.PASSIVE) {
             stopReason = StopReason.PASSIVATED;
@@ -277,33 +258,21 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         return transactions;
     }
 
-    @Override
-    public Transaction watch(Transaction begun) {
-        return faults.applyTo(name(), begun);
-    }
-
-    void requireTransactional() {
-        if (!record.transactional()) {
-            throw new IllegalStateException(
-                    "child '" + name() + "' has no commits, because it is not @Durable(transactional = true)");
-        }
-    }
-
-    void planFault(CommitFaults.Fault fault) {
-        requireTransactional();
-        faults.add(name(), fault);
-    }
-
     /** Hints the child until it has no durable message that it may try now. */
     void deliverMessages() {
-        for (int hints = 0; hints < MOST_HINTS && takesMessages() && messages.anyDue(); hints++) {
-            transmit(
-                    Envelope.Kind.INVOKE,
-                    new Object[] {MessageContent.HINT},
-                    Map.of(MessageContent.HINT, ""),
-                    reply -> {});
-            awaitRestart();
+        for (int hints = 0; hints < MOST_HINTS && takesMessages() && hasDueMessage(); hints++) {
+            hint();
         }
+    }
+
+    private boolean hasDueMessage() {
+        return world.messages().heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
+    }
+
+    void hint() {
+        transmit(
+                Envelope.Kind.INVOKE, new Object[] {MessageContent.HINT}, Map.of(MessageContent.HINT, ""), reply -> {});
+        awaitRestart();
     }
 
     @Override
@@ -314,7 +283,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
     @Override
     public void unlock(StoredChild next, boolean committed) {
         try {
-            record = committed ? RecordFormat.fromBytes(next.content()) : record;
+            store(committed ? RecordFormat.fromBytes(next.content()) : record);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -326,7 +295,7 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         stopReason = StopReason.SUPERSEDED;
         record = record.letGo(record.revision() + 1);
         if (record.phase() == Phase.STOPPING) {
-            record = record.removed(null, time.epochMillis());
+            store(record.removed(null, time.epochMillis()));
         } else {
             thread.execute(() -> claim(StartReason.RESTART));
         }
@@ -334,9 +303,13 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
 
     private void wakeIfStill(ChildRecord seen) {
         if (record == seen && record.phase() == Phase.PASSIVE) {
-            record = record.resumed(null, time.epochMillis());
-            claim(StartReason.WAKE);
+            resume(StartReason.WAKE);
         }
+    }
+
+    void resume(StartReason reason) {
+        record = record.resumed(null, time.epochMillis());
+        claim(reason);
     }
 
     private void claim(StartReason reason) {
@@ -346,11 +319,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         thread.runAll();
     }
 
-    CompletableFuture<@Nullable Object> ask(Envelope.Kind kind, Object message) {
-        return ask(kind, message, List.of(), Map.of());
-    }
-
-    CompletableFuture<@Nullable Object> ask(
+    @Override
+    public CompletableFuture<@Nullable Object> ask(
             Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         deliver(kind, message, headers, reply -> {
@@ -363,26 +333,14 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         return answer;
     }
 
-    Exception failureOf(Reply reply, List<Class<?>> declared) {
-        if (reply instanceof Reply.Failed failed) {
-            return calls.reader().read(name(), failed, declared);
-        }
-        return reply instanceof Reply.Refused
-                ? new ChildUnavailableException("child '" + name() + "' has ended")
-                : Messenger.failureOf(name(), reply);
+    @Override
+    public Exception failureOf(Reply reply, List<Class<?>> declared) {
+        return world.failureOf(name, reply, declared);
     }
 
-    @Nullable
-    Object call(Envelope.Kind kind, Object message) {
-        try {
-            return call(kind, message, List.of());
-        } catch (ExecutionException e) {
-            throw (RuntimeException) Objects.requireNonNull(e.getCause());
-        }
-    }
-
-    @Nullable
-    Object call(Envelope.Kind kind, Object message, List<Class<?>> declared) throws ExecutionException {
+    @Override
+    public @Nullable Object call(Envelope.Kind kind, Object message, List<Class<?>> declared)
+            throws ExecutionException {
         CompletableFuture<@Nullable Object> answer = ask(kind, message, declared, Map.of());
         if (!answer.isDone()) {
             throw new IllegalStateException("child '" + name() + "', which is " + status()
@@ -396,11 +354,13 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         }
     }
 
-    void tell(Envelope.Kind kind, Object message) {
+    @Override
+    public boolean tell(Envelope.Kind kind, Object message) {
         deliver(kind, message, Map.of(), reply -> {});
+        return true;
     }
 
-    private void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
+    void deliver(Envelope.Kind kind, Object message, Map<String, String> headers, Consumer<Reply> replyTo) {
         CurrentChild.requireNoTransaction(name(), false);
         if (!record.live()) {
             throw new ChildNotFoundException("there is no child '" + name() + "' any more");
@@ -412,9 +372,15 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
             transmit(kind, message, headers, replyTo);
         } else {
             repeats.send(kind, message, headers, replyTo);
-            awaitRestart();
-            repeatMessages();
+            settle();
         }
+    }
+
+    /** Runs what is waiting, with the repetitions that it needs. */
+    void settle() {
+        thread.runAll();
+        awaitRestart();
+        repeatMessages();
     }
 
     /** A rollback or a conflict is no crash, so a caller would hardly notice the next start. */
@@ -461,7 +427,8 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
             replyTo.accept(answerOfStart);
             return;
         }
-        Payload payload = Payload.ofBytes(codec.encode(message));
+        Payload payload =
+                Payload.ofBytes(world.settings().sizeLimits().checkMessage("the message", name, codec.encode(message)));
         streams.transmit(
                 ProbedStreams.NODE,
                 new Envelope(
@@ -501,11 +468,16 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         time.pass(duration, thread::runAll);
         repeatMessages();
         deliverMessages();
+        sweep();
+    }
+
+    /** Lets an idle child sleep, and a sleeping one expire. */
+    void sweep() {
         host.stops().passivateIdle();
         thread.runAll();
         if (record.expiresAt() <= time.epochMillis()
-                && messages.table.withMessages(List.of(name()), true).isEmpty()) {
-            record = record.removed(null, time.epochMillis());
+                && world.messages().withMessages(List.of(name()), true).isEmpty()) {
+            store(record.removed(null, time.epochMillis()));
         }
     }
 
@@ -513,6 +485,28 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         stop(StopReason.HANDOFF, () -> host.stops().release(name(), 0, "another", true, reply -> {}));
         if (record.live()) {
             claim(StartReason.HANDOFF);
+        }
+    }
+
+    void update(StoredSpec wanted) {
+        wakeIfStill(record);
+        if (record.phase() != Phase.RUNNING) {
+            throw notRunning();
+        }
+        host.update(Objects.requireNonNull(host.find(name)), wanted, NODE.id(), reply -> {});
+        thread.runAll();
+        if (record.phase() == Phase.RELEASED) {
+            claim(StartReason.HANDOFF);
+        }
+    }
+
+    /** Ends the child, whether it runs or not. */
+    void end() {
+        if (host.find(name) == null) {
+            store(record.terminated(time.epochMillis()));
+        } else {
+            host.stops().terminate(name, null, 0, reply -> {});
+            thread.runAll();
         }
     }
 
@@ -532,19 +526,22 @@ final class ProbedLife implements RecordSaves, InstanceMaker, MemoryTransactions
         stopReason = reason;
     }
 
-    private IllegalStateException notRunning() {
+    IllegalStateException notRunning() {
         return new IllegalStateException("child '" + name() + "' does not run, but is " + status());
     }
 
-    String name() {
-        return spec.name().orElse("probe");
+    @Override
+    public String name() {
+        return name;
     }
 
-    Child child() {
-        if (child == null) {
-            throw notRunning();
-        }
-        return child;
+    @Override
+    public ProbedLife life() {
+        return this;
+    }
+
+    ChildRecord record() {
+        return record;
     }
 
     @Nullable

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -58,6 +59,9 @@ final class ProbedMessages {
 
     /** A supervisor that has nothing but {@code messages()}. */
     DistributedSupervisor supervisor() {
+        if (!ChildClass.of(ofChild).transactional()) {
+            throw new IllegalStateException(NO_SUPERVISOR);
+        }
         return (DistributedSupervisor) Proxy.newProxyInstance(
                 DistributedSupervisor.class.getClassLoader(),
                 new Class<?>[] {DistributedSupervisor.class},
@@ -132,11 +136,6 @@ final class ProbedMessages {
             table.insert(new MessageTable.NewMessage(child, time.epochMillis(), false, content.toBytes()));
             then.run();
         });
-    }
-
-    /** Whether the child has a message that it may try now. */
-    boolean anyDue() {
-        return table.heads("", 1).stream().anyMatch(head -> head.retryAt() <= time.epochMillis());
     }
 
     /** @param send gets the encoded arguments */

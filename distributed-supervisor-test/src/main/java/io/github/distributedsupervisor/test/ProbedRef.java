@@ -8,22 +8,22 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The reference that a child gets to itself while it is tested alone. */
-record ProbedRef(ProbedLife life) implements ChildRef {
+/** The reference to a child that runs without a cluster. */
+record ProbedRef(ProbedTarget target) implements ChildRef {
 
     @Override
     public String name() {
-        return life.name();
+        return target.name();
     }
 
     @Override
     public ChildRef timeout(Duration timeout) {
-        return this;
+        return new ProbedRef(target.withTimeout(timeout));
     }
 
     @Override
     public <T> T as(Class<T> type) {
-        return ProbedInterface.proxy(type, life);
+        return ProbedInterface.proxy(type, target);
     }
 
     @Override
@@ -32,33 +32,32 @@ record ProbedRef(ProbedLife life) implements ChildRef {
         if (CurrentChild.waiting().contains(name())) {
             throw new CallCycleException("child '" + name() + "' would wait for itself; use cast");
         }
-        return (R) life.call(Kind.CALL, message);
+        return (R) target.call(Kind.CALL, message);
     }
 
     @Override
     public <R extends @Nullable Object> R call(Object message, Duration timeout) {
-        return call(message);
+        return timeout(timeout).call(message);
     }
 
     @Override
     @SuppressWarnings("unchecked") // the caller knows the type of the answer
     public <R extends @Nullable Object> CompletableFuture<R> callAsync(Object message) {
-        return (CompletableFuture<R>) life.ask(Kind.CALL, message);
+        return (CompletableFuture<R>) target.ask(Kind.CALL, message);
     }
 
     @Override
     public void cast(Object message) {
-        life.tell(Kind.CAST, message);
+        target.tell(Kind.CAST, message);
     }
 
     @Override
     public boolean send(Object message) {
-        life.tell(Kind.SEND, message);
-        return true;
+        return target.tell(Kind.SEND, message);
     }
 
     @Override
     public ChildRef existing() {
-        return this;
+        return new ProbedRef(target.existing());
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages for a transactional child that is tested alone, and repeats what a supervisor would: a message that
+ * Sends the messages for a child that runs without a cluster, and repeats what a supervisor would: a message that
  * an instance has left in its mailbox, and a call with a receipt whose turn was set back.
  */
 final class ProbedRepeats {
@@ -67,10 +67,10 @@ final class ProbedRepeats {
     }
 
     private void repeat(Sent sent, int attempt, Reply last, Consumer<Reply> replyTo) {
-        if (life.takesMessages()) {
+        Reply kept = life.receiptOf(sent);
+        if (life.takesMessages() || (kept == null && life.revive())) {
             attempt(sent, attempt, replyTo);
         } else {
-            Reply kept = life.receiptOf(sent);
             replyTo.accept(kept != null ? kept : last);
         }
     }

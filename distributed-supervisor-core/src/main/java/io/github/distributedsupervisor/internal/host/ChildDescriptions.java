@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Converts records into the types of the public API. */
 public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
@@ -46,12 +47,19 @@ public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
     private ChildInfo describe(ChildRecord record, Function<String, Optional<SupervisorNode>> nodes) {
         String host = record.host();
         SupervisorNode node = host == null ? null : nodes.apply(host).orElse(null);
-        return new ChildInfo(
-                record.name(),
-                record.spec().type(),
+        return describe(
+                record,
                 isDueWithoutNode(record)
                         ? ChildStatus.WAITING
                         : statusOf(record, host != null && node == null, directory::view),
+                node);
+    }
+
+    public static ChildInfo describe(ChildRecord record, ChildStatus status, @Nullable SupervisorNode node) {
+        return new ChildInfo(
+                record.name(),
+                record.spec().type(),
+                status,
                 node,
                 record.incarnation(),
                 record.history().restarts(),

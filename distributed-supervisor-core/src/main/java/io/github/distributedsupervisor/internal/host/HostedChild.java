@@ -321,4 +321,9 @@ public final class HostedChild {
         longer.add(last);
         return longer;
     }
+
+    /** When it will have been idle for long enough to sleep, on the monotonic clock. */
+    public long sleepsAtMillis() {
+        return touchedMillis + record().spec().passivateMillis();
+    }
 }

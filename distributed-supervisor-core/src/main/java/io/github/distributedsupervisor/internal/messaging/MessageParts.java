@@ -25,6 +25,10 @@ public record MessageParts(NodeContext context, MessageTable table, ChildHost ho
 
     /** Runs user code. */
     public FailedMessage describe(StoredMessage message, MessageFailure failure) {
+        return describe(types, message, failure);
+    }
+
+    public static FailedMessage describe(ChildTypes types, StoredMessage message, MessageFailure failure) {
         DurableListener listener = types.listenerOf(MessageTable.typeOf(message.receiver()));
         return listener != null
                 ? MessageContent.describeEvent(message, failure, types.codec(), listener)

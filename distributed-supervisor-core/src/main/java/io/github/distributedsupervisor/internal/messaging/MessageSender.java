@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
 import io.github.distributedsupervisor.internal.child.Observing;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
-import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
@@ -20,6 +19,8 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -33,7 +34,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and encodes durable messages, and inserts them in the transaction of their sender. Any thread. */
-public record MessageSender(Parts parts, Duration delay) implements DurableMessages, DurableListener.Publisher {
+public record MessageSender(SendingNode parts, Duration delay) implements DurableMessages, DurableListener.Publisher {
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
@@ -45,16 +46,50 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             CallerContexts contexts,
             @Nullable Observing observing,
             MessageTable table,
-            PostOffice office) {}
+            PostOffice office)
+            implements SendingNode {
+
+        @Override
+        public Settings settings() {
+            return context.settings();
+        }
+
+        @Override
+        public Time time() {
+            return context.time();
+        }
+
+        @Override
+        public @Nullable HostedChild find(String child) {
+            return host.find(child);
+        }
+
+        @Override
+        public boolean isKnownElsewhere(String type) {
+            return !context.directory().view().nodesFor(type).isEmpty();
+        }
+
+        @Override
+        public @Nullable String whoLacksFormat11() {
+            return context.directory().whoLacksFormat11();
+        }
+
+        @Override
+        public Runnable sending(MessageTable.NewMessage message, boolean creates) {
+            office.sweep.sent();
+            String receiver = message.receiver(); // the hint must not keep the content in memory
+            return message.delayed() ? () -> {} : () -> office.committed(receiver, creates);
+        }
+    }
 
     @Override
     public <T> T to(Class<T> api, String id) {
-        return to(parts.types().typeWith(api, "to"), id, api);
+        return to(parts.typeWith(api, "to"), id, api);
     }
 
     @Override
     public <T> T toExisting(Class<T> api, String id) {
-        return toExisting(parts.types().typeWith(api, "toExisting"), id, api);
+        return toExisting(parts.typeWith(api, "toExisting"), id, api);
     }
 
     @Override
@@ -113,8 +148,7 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             throw new IllegalArgumentException(
                     api.getName() + " is no interface; send a message through an interface of the child");
         }
-        ClusterView view = parts.context().directory().view();
-        if (!parts.types().knows(type) && view.nodesFor(type).isEmpty()) {
+        if (!parts.types().knows(type) && !parts.isKnownElsewhere(type)) {
             throw new UnknownChildTypeException(
                     type,
                     "nothing was sent, because no node knows the child type '" + type + "'; this one knows "
@@ -142,12 +176,12 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
     /** See {@link MessageContent#onlyFor()}. */
     private @Nullable UUID onlyFor(String receiver, boolean creates) {
         boolean endsWithSender = receiver.equals(CurrentChild.name())
-                && parts.office().parts.defaults().includes(Defaults.V0_5);
-        HostedChild self = endsWithSender ? parts.host().find(receiver) : null;
+                && parts.settings().behaviour().defaults().includes(Defaults.V0_5);
+        HostedChild self = endsWithSender ? parts.find(receiver) : null;
         if (creates && self == null) {
             return null;
         }
-        String earlier = parts.context().directory().whoLacksFormat11();
+        String earlier = parts.whoLacksFormat11();
         if (earlier != null && !creates) {
             throw new NodeUnavailableException(
                     "nothing was sent to child '" + receiver + "' with toExisting, because " + earlier);
@@ -173,7 +207,7 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
             insert(
                     new MessageTable.NewMessage(
                             receiver,
-                            parts.context().time().epochMillis() + delay.toMillis(),
+                            parts.time().epochMillis() + delay.toMillis(),
                             !delay.isZero(),
                             new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes()),
                     onlyFor == null);
@@ -189,7 +223,7 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
         List<String> running = CurrentChild.waiting();
         HostedChild sender = running.isEmpty() || CurrentChild.outgoing() != null
                 ? null
-                : parts.host().find(running.get(running.size() - 1));
+                : parts.find(running.get(running.size() - 1));
         if (sender != null && !parts.types().isUrgent(sender.record().spec().type())) {
             throw new IllegalStateException(
                     "child '" + sender.name + "' cannot send a durable message to child '" + receiver
@@ -212,13 +246,11 @@ public record MessageSender(Parts parts, Duration delay) implements DurableMessa
                     "an argument of " + signature + " cannot be sent to child '" + receiver + "': " + e.getMessage(),
                     e);
         }
-        return parts.context().settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
+        return parts.settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
     }
 
     private void insert(MessageTable.NewMessage message, boolean creates) {
-        parts.office().sweep.sent();
-        String receiver = message.receiver(); // the hint must not keep the content in memory
-        Runnable committed = message.delayed() ? () -> {} : () -> parts.office().committed(receiver, creates);
+        Runnable committed = parts.sending(message, creates);
         List<Runnable> ofTurn = CurrentChild.outgoing();
         if (ofTurn != null && CurrentChild.transaction() == InTransaction.NO) {
             insertWithTurn(message, committed, ofTurn);

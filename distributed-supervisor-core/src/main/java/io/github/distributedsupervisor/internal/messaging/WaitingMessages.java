@@ -122,12 +122,17 @@ public final class WaitingMessages {
                         Runnable::run);
     }
 
-    private void setAside(StoredMessage message, ChildRecord child) {
+    /** What becomes of a failed message when its receiver ends. */
+    public static MessageFailure afterEnd(StoredMessage message) {
         MessageFailure failure = Objects.requireNonNull(message.failure());
-        MessageFailure refusal = new MessageFailure(
+        return new MessageFailure(
                 failure.attempts(),
                 MessageFailure.REFUSED,
                 "its receiver has ended after this failure: " + failure.cause());
+    }
+
+    private void setAside(StoredMessage message, ChildRecord child) {
+        MessageFailure refusal = afterEnd(message);
         if (!MessageContent.isToItself(message)) {
             parts.fail(message, refusal, child.incarnation());
         } else {

@@ -145,6 +145,11 @@ public final class SupervisorAssembly {
 
     private SupervisorAssembly() {}
 
+    /** What the test kit gives a builder in the place of Hazelcast. */
+    public interface Replacement {
+        DistributedSupervisor assemble(Plan plan);
+    }
+
     /** What the user has configured with the builder. */
     public record Plan(
             HazelcastInstance hazelcast,
@@ -175,6 +180,9 @@ public final class SupervisorAssembly {
      */
     public static DistributedSupervisor assemble(Plan plan) {
         HazelcastInstance hazelcast = plan.hazelcast();
+        if (hazelcast instanceof Replacement ofTest) {
+            return ofTest.assemble(plan);
+        }
         String name = plan.name();
         MessageCodec codec = plan.codec();
         Settings settings = plan.settings();

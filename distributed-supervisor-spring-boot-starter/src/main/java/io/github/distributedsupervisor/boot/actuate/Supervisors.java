@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +20,9 @@ final class Supervisors {
     }
 
     static Supervisors of(ListableBeanFactory beanFactory) {
+        if (beanFactory.getBeanNamesForType(SupervisorOfTest.class).length > 0) {
+            return new Supervisors(List.of()); // there is no node to report on
+        }
         List<DistributedSupervisor> all = new ArrayList<>();
         beanFactory.getBeanProvider(DistributedSupervisor.class).ifUnique(all::add);
         all.addAll(beanFactory.getBeansOfType(DistributedSupervisor.class).values());

@@ -3,8 +3,10 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,13 +16,14 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfigurati
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 
 /** Configures the supervisor of the application on its Hazelcast member. */
 @AutoConfiguration(after = {SupervisorHazelcastAutoConfiguration.class, HazelcastAutoConfiguration.class})
 @ConditionalOnClass({DistributedSupervisor.class, HazelcastInstance.class})
-@ConditionalOnBean(HazelcastInstance.class)
+@Conditional(SupervisorAutoConfiguration.CanRun.class)
 @ConditionalOnBooleanProperty(name = "distributed-supervisor.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(SupervisorProperties.class)
 class SupervisorAutoConfiguration {
@@ -58,5 +61,18 @@ class SupervisorAutoConfiguration {
     @Bean
     PausedNode supervisorPausedNode(ApplicationContext context) {
         return new PausedNode(context);
+    }
+
+    static final class CanRun extends AnyNestedCondition {
+
+        CanRun() {
+            super(ConfigurationPhase.REGISTER_BEAN);
+        }
+
+        @ConditionalOnBean(HazelcastInstance.class)
+        static final class OnMember {}
+
+        @ConditionalOnBean(SupervisorOfTest.class)
+        static final class WithoutCluster {}
     }
 }

@@ -21,6 +21,7 @@ import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -66,6 +67,7 @@ class SupervisorFactory {
     private final ApplicationEventPublisher publisher;
     private final SupervisorBeans beans;
     private final CallSettings calls;
+    private final @Nullable SupervisorOfTest ofTest;
     private final List<LateListener> listeners = new ArrayList<>();
 
     /** By the name of their supervisor. */
@@ -77,6 +79,7 @@ class SupervisorFactory {
             Environment environment,
             ApplicationEventPublisher publisher) {
         this.first = first;
+        this.ofTest = beanFactory.getBeanProvider(SupervisorOfTest.class).getIfAvailable();
         this.beanFactory = beanFactory;
         this.environment = environment;
         this.publisher = publisher;
@@ -86,11 +89,15 @@ class SupervisorFactory {
 
     DistributedSupervisor createFirst() {
         UnknownProperties.warn(environment);
-        IgnoredProperties.warn(environment, beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
+        IgnoredProperties.warn(
+                environment,
+                ofTest != null || beanFactory.containsBean(SupervisorHazelcastAutoConfiguration.OWN_CONFIG));
         ImplausibleValues.warn(environment);
         DistributedSupervisor supervisor = create(first.name(), first);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(each -> each.publishTo(supervisor));
-        HazelcastMember.tellIfAlone(beanFactory.getBean(HazelcastInstance.class));
+        if (ofTest == null) {
+            HazelcastMember.tellIfAlone(beanFactory.getBean(HazelcastInstance.class));
+        }
         return supervisor;
     }
 
@@ -112,10 +119,26 @@ class SupervisorFactory {
     }
 
     private DistributedSupervisor create(String name, SupervisorProperties properties) {
+        if (ofTest != null) {
+            return build(ofTest.builder(properties.messages().policies()), name, properties, () -> null);
+        }
         ChildStores stores = stores(); // first, so that a node whose database is down does not join the cluster
         HazelcastInstance hazelcast = HazelcastMember.require(onlyHazelcast());
         ClusterTls.requireInstalled(first.cluster(), hazelcast);
-        DistributedSupervisorBuilder builder = DistributedSupervisor.builder(hazelcast);
+        return build(
+                DistributedSupervisor.builder(hazelcast),
+                name,
+                properties,
+                () -> stores == null
+                        ? null
+                        : stores.storeOf(hazelcast.getConfig().getClusterName(), name));
+    }
+
+    private DistributedSupervisor build(
+            DistributedSupervisorBuilder builder,
+            String name,
+            SupervisorProperties properties,
+            Supplier<@Nullable ChildStore> stores) {
         try {
             configure(builder.name(name), properties);
         } catch (IllegalArgumentException e) {
@@ -134,8 +157,7 @@ class SupervisorFactory {
                     .ifAvailable(each -> each.registerWith(
                             builder, properties, types.byType().keySet()));
         }
-        ChildStore store =
-                stores == null ? null : stores.storeOf(hazelcast.getConfig().getClusterName(), name);
+        ChildStore store = stores.get();
         listen(
                 builder,
                 () -> new EventPublishing(name, event -> {
@@ -188,7 +210,7 @@ class SupervisorFactory {
                     ClusterType.IS_DATABASE + NO_DATA_SOURCE,
                     "Add spring-boot-starter-jdbc and the driver of your database, for development com.h2database:h2."
                             + " With several DataSource beans, mark one with @Primary, or name one"
-                            + " supervisorStoreDataSource. For a test that needs no children, set"
+                            + " supervisorStoreDataSource. In a test, add @AutoConfigureTestSupervisor, or set"
                             + " distributed-supervisor.enabled=false.");
         }
         if (stores == null) {
@@ -214,6 +236,10 @@ class SupervisorFactory {
                                 .holdingRenamedJobs(Objects.requireNonNullElse(
                                         first.applyDeclarations(), Defaults.parse(first.defaults()) != Defaults.V0_2)),
                         propertiesOf(bean).drainTimeout())));
+        if (ofTest != null) {
+            running.forEach(each -> each.declaredChildren().declare());
+            return List.of(); // each test starts its own children
+        }
         if (first.cluster().type() == ClusterType.DATABASE) {
             running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
             // a mock in the tests of an application has no name
@@ -326,7 +352,7 @@ class SupervisorFactory {
                 .handoffTimeout(properties.handoffTimeout())
                 .drainTimeout(properties.drainTimeout())
                 .sweepInterval(properties.sweepInterval())
-                .quorum(Quorum.parse(properties.minNodes()))
+                .quorum(Quorum.parse(ofTest == null ? properties.minNodes() : "majority"))
                 .lease(properties.lease())
                 .rebalance(
                         properties.rebalance().stableAfter(),

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.UnresolvedProperties;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -20,6 +21,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -64,6 +66,7 @@ class SupervisorHazelcastAutoConfiguration {
     }
 
     @Bean(OWN_CONFIG)
+    @ConditionalOnMissingBean(SupervisorOfTest.class)
     @Conditional(NothingConfigured.class)
     Config supervisorHazelcastConfig(
             SupervisorProperties properties,
@@ -78,12 +81,14 @@ class SupervisorHazelcastAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean(SupervisorOfTest.class)
     OwnMember supervisorOwnMember(
             SupervisorProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
         return new OwnMember(properties.cluster(), bundles, environment);
     }
 
     @Bean
+    @ConditionalOnMissingBean(SupervisorOfTest.class)
     static BeanFactoryPostProcessor supervisorTlsCheck(Environment environment) {
         return beanFactory -> ClusterTls.requireOwnConfig(beanFactory, environment);
     }

@@ -57,7 +57,7 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
             case DELAYED_SEND ->
                 context.supervisor()
                         .messages()
-                        .after(Duration.ofDays(1))
+                        .after(Duration.ofHours(1))
                         .to(context.name().substring(0, context.name().indexOf(':')), context.id(), Actor.class)
                         .note(mark + ".late");
             case ELEMENT -> elements.tryEmitNext(mark);

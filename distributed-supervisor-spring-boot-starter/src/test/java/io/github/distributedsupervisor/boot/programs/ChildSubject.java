@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.programs;
 
-import static io.github.distributedsupervisor.boot.programs.ClusterRunner.until;
-
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -18,10 +16,8 @@ import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -29,18 +25,18 @@ import java.util.concurrent.CompletionException;
  * Takes the steps of a program on a new child. A child takes one turn at a time, so work that has begun is over when a later
  * call is answered. No wait depends on what the model expects.
  */
-final class ChildSubject implements ClusterRunner.Subject {
+final class ChildSubject implements StarterRunner.Subject {
 
-    private final ClusterRunner runner;
+    private final StarterRunner runner;
     private final DistributedSupervisor supervisor;
     private final Kind kind;
     private final Script script;
     private final String name;
     private final Actor actor;
 
-    ChildSubject(ClusterRunner runner, Kind kind, Script script) {
+    ChildSubject(StarterRunner runner, Kind kind, Script script) {
         this.runner = runner;
-        this.supervisor = runner.cluster.supervisor(0);
+        this.supervisor = runner.context().getBean(DistributedSupervisor.class);
         this.kind = kind;
         this.script = script;
         this.name = EntityName.of(kind.name(), script.id);
@@ -61,9 +57,9 @@ final class ChildSubject implements ClusterRunner.Subject {
         switch (step.then()) {
             case STAY -> {}
             case SLEEP -> sleepAfter(step);
-            case WAIT_A_DAY -> {
+            case WAIT_AN_HOUR -> {
                 actor.view();
-                runner.jdbc.update("update supervised_message set due_at = 0 where receiver = ? and due_at > 0", name);
+                runner.endDelays(name);
                 runner.awaitMessages(name);
             }
             case EXPIRE -> expireAfter(step);
@@ -80,36 +76,26 @@ final class ChildSubject implements ClusterRunner.Subject {
         seen.put(Aspect.STATE, view.state());
         seen.put(Aspect.REMINDERS, view.reminders());
         if (step.ending() != Ending.RESULT) {
-            seen.put(Aspect.CRASHES, ofOtherNode().child(name).orElseThrow().restartsInWindow());
+            runner.ofOtherNode(script)
+                    .ifPresent(rows -> seen.put(
+                            Aspect.CRASHES, rows.child(name).orElseThrow().restartsInWindow()));
         }
     }
 
     private Actor.View viewWithoutOldMessages() {
         Actor.View view = actor.view();
         if (script.terminated.getAndSet(false)) {
-            until(
-                    "its own messages have ended with it",
-                    () -> runner.jdbc
-                            .queryForList("select id from supervised_message where receiver = ? and due_at > 0", name)
-                            .isEmpty());
+            runner.awaitEndOfOwnMessages(name);
         }
         return view;
     }
 
-    /** A sleeping row changes only when its expiry is decided, and that of a child with a reminder is not due. */
     private void expireAfter(Step step) {
         boolean hasReminders = !viewWithoutOldMessages().reminders().isEmpty();
         ChildSpec usual = ChildSpec.of(kind.name()).name(name);
         supervisor.update(usual.expireAfter(Duration.ofMillis(1)));
         sleepAfter(step);
-        Set<Object> asleep = new HashSet<>();
-        until("the expiry is decided", () -> {
-            Map<String, Object> row = runner.rowOf(name);
-            if (row.get("phase").equals("PASSIVE")) {
-                asleep.add(row.get("revision"));
-            }
-            return row.get("phase").equals("REMOVED") || asleep.size() > (hasReminders ? 0 : 1);
-        });
+        runner.awaitExpiry(name, hasReminders);
         actor.view();
         supervisor.update(usual);
     }
@@ -120,7 +106,7 @@ final class ChildSubject implements ClusterRunner.Subject {
             actor.view(); // or the sleep could overtake the restart
         }
         script.allowSleep();
-        until("the child sleeps", () -> script.rests);
+        runner.awaitUntil("the child sleeps", () -> script.rests);
         script.forbidSleep();
     }
 
@@ -130,7 +116,7 @@ final class ChildSubject implements ClusterRunner.Subject {
             case CALL, ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> {
                 seen.put(Aspect.ANSWER, answerTo(step));
                 if (!kind.isPlain()) {
-                    seen.put(Aspect.SAVED_AT_ANSWER, savedState());
+                    runner.ofOtherNode(script).ifPresent(rows -> seen.put(Aspect.SAVED_AT_ANSWER, savedState(rows)));
                 }
             }
             case MESSAGE, KEYED_MESSAGE -> {
@@ -144,7 +130,8 @@ final class ChildSubject implements ClusterRunner.Subject {
             case CONSUME -> begin(actor::consume);
             case REMINDER -> {
                 begin(actor::setReminder);
-                until("the reminder is done", () -> !actor.view().reminders().contains(Actor.DUE));
+                runner.awaitUntil(
+                        "the reminder is done", () -> !actor.view().reminders().contains(Actor.DUE));
             }
             case CANCELLATION -> {
                 Viewer viewer = new Viewer(actor.untilCancelled());
@@ -155,7 +142,7 @@ final class ChildSubject implements ClusterRunner.Subject {
             case PERIODIC -> {
                 begin(actor::view);
                 actor.view();
-                Stage.awaitSchedulers(runner.cluster); // a new instance may have planned another run
+                runner.awaitSchedulers(); // a new instance may have planned another run
                 actor.view();
                 script.cue = new Script.Cue(Step.of(0, Work.CALL)); // the runs of later instances do nothing
             }
@@ -164,31 +151,21 @@ final class ChildSubject implements ClusterRunner.Subject {
     }
 
     /** The row of a child that has terminated itself keeps an earlier state until the instance has stopped. */
-    private Object savedState() {
-        return ofOtherNode()
-                .state(name)
+    private Object savedState(SupervisorOperations rows) {
+        return rows.state(name)
                 .filter(saved -> saved.status() != ChildStatus.STOPPING)
                 .map(SavedState::value)
                 .orElse(List.of());
     }
 
-    /** That node reads the row. The host would answer from a copy, which follows a moment later. */
-    private SupervisorOperations ofOtherNode() {
-        return runner.cluster.supervisor(1 - host()).operations();
-    }
-
-    private int host() {
-        return runner.cluster.node(0).name().equals(script.node) ? 0 : 1;
-    }
-
     private void begin(Runnable trigger) {
         trigger.run();
-        until("the work begins", () -> script.cue.attempts.get() > 0);
+        runner.awaitUntil("the work begins", () -> script.cue.attempts.get() > 0);
     }
 
     private void publish() {
         actor.view(); // an event starts no child
-        runner.cluster.node(host()).applicationContext().publishEvent(new Actor.Signal(kind.name(), script.id));
+        runner.contextOfHost(script).publishEvent(new Actor.Signal(kind.name(), script.id));
     }
 
     private void send(Step step) {

@@ -4,25 +4,25 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
-import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Runs programs through the starter, on two nodes with a real database. */
-final class ClusterRunner implements Runner, AutoCloseable {
+final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     final SupervisorCluster cluster;
     final JdbcTemplate jdbc;
@@ -30,16 +30,6 @@ final class ClusterRunner implements Runner, AutoCloseable {
     private final Queue<String> freeJobs = new ConcurrentLinkedQueue<>(Jobs.BEANS);
     private final Semaphore jobPermits = new Semaphore(Jobs.BEANS.size());
     private final String clusterName;
-
-    /** The child or job of one program. */
-    interface Subject extends AutoCloseable {
-
-        /** Returns when the step is over, with all its repetitions. */
-        void take(Step step, Map<Aspect, Object> seen);
-
-        @Override
-        void close();
-    }
 
     ClusterRunner(List<String> database, String... overrides) {
         cluster = Stage.start(2, database, overrides);
@@ -50,62 +40,74 @@ final class ClusterRunner implements Runner, AutoCloseable {
                 .getRequiredProperty("distributed-supervisor.cluster.name");
     }
 
-    /** Runs random programs without the log, in which each of their crashes would have a stack trace. */
     static void assertProgramsHold(List<String> database, int usualCount) {
         try (ClusterRunner runner = new ClusterRunner(database, "history-size=0")) {
-            LoggingSystem logging = runner.cluster.node(0).applicationContext().getBean(LoggingSystem.class);
-            String library = "io.github.distributedsupervisor";
-            LogLevel before = logging.getLoggerConfiguration(library).getConfiguredLevel();
-            logging.setLogLevel(library, Long.getLong("programs.seed") == null ? LogLevel.OFF : LogLevel.INFO);
-            try {
-                new Search(runner).assertProgramsHold(usualCount);
-            } finally {
-                logging.setLogLevel(library, before);
-            }
+            runner.assertProgramsHold(usualCount);
         }
     }
 
     @Override
-    public List<Map<Aspect, Object>> run(Program program) {
-        Script script = new Script(program.steps().get(0));
-        List<Map<Aspect, Object>> run = new ArrayList<>();
-        try (Subject subject = program.kind().isJob()
-                ? new JobSubject(this, program.kind(), script)
-                : program.kind().isBean()
-                        ? new Listeners.Subject(this, script)
-                        : new ChildSubject(this, program.kind(), script)) {
-            for (Step step : program.steps()) {
-                Map<Aspect, Object> seen = new EnumMap<>(Aspect.class);
-                run.add(seen);
-                Script.Cue cue = new Script.Cue(step);
-                script.cue = cue;
-                subject.take(step, seen);
-                readMarks(script, run.size() == program.steps().size() ? program.steps() : List.of(step), seen);
-                seen.put(Aspect.ATTEMPTS, cue.attempts.get());
-                seen.put(Aspect.SEND_REFUSED, cue.sendRefused);
+    ApplicationContext context() {
+        return cluster.node(0).applicationContext();
+    }
+
+    @Override
+    ApplicationContext contextOfHost(Script script) {
+        return cluster.node(host(script)).applicationContext();
+    }
+
+    /** The host would answer from a copy, which follows a moment later. */
+    @Override
+    Optional<SupervisorOperations> ofOtherNode(Script script) {
+        return Optional.of(cluster.supervisor(1 - host(script)).operations());
+    }
+
+    private int host(Script script) {
+        return cluster.node(0).name().equals(script.node) ? 0 : 1;
+    }
+
+    @Override
+    Subject beanSubject(Program.Kind kind, Script script) {
+        return kind.isJob() ? new JobSubject(this, kind, script) : new Listeners.Subject(this, script);
+    }
+
+    @Override
+    void awaitUntil(String what, Callable<Boolean> condition) {
+        until(what, condition);
+    }
+
+    @Override
+    void endDelays(String receiver) {
+        jdbc.update("update supervised_message set due_at = 0 where receiver = ? and due_at > 0", receiver);
+    }
+
+    @Override
+    void awaitEndOfOwnMessages(String name) {
+        until(
+                "its own messages have ended with it",
+                () -> jdbc.queryForList("select id from supervised_message where receiver = ? and due_at > 0", name)
+                        .isEmpty());
+    }
+
+    /** A sleeping row changes only when its expiry is decided, and that of a child with a reminder is not due. */
+    @Override
+    void awaitExpiry(String name, boolean hasReminders) {
+        Set<Object> asleep = new HashSet<>();
+        until("the expiry is decided", () -> {
+            Map<String, Object> row = rowOf(name);
+            if (row.get("phase").equals("PASSIVE")) {
+                asleep.add(row.get("revision"));
             }
-        } catch (RuntimeException e) {
-            run.set(run.size() - 1, Map.of(Aspect.TROUBLE, e.toString()));
-        }
-        return run;
+            return row.get("phase").equals("REMOVED") || asleep.size() > (hasReminders ? 0 : 1);
+        });
     }
 
-    /** Asks the database only for what these steps can have written. */
-    private void readMarks(Script script, List<Step> steps, Map<Aspect, Object> seen) {
-        if (steps.stream().anyMatch(step -> step.has(Effect.SQL))) {
-            seen.put(Aspect.ROWS, Stage.marks(jdbc, script.id, Aspect.ROWS));
-        }
-        if (steps.stream().anyMatch(step -> step.has(Effect.SEND))) {
-            awaitMessages("receiver:" + script.receiver());
-            seen.put(Aspect.RECEIVED, Stage.marks(jdbc, script.id, Aspect.RECEIVED));
-        }
-        if (steps.stream().anyMatch(step -> step.has(Effect.PUBLISH))) {
-            awaitMessages("hearer:events");
-            seen.put(Aspect.HEARD, Stage.marks(jdbc, script.id, Aspect.HEARD));
-        }
+    @Override
+    void awaitSchedulers() {
+        Stage.awaitSchedulers(cluster);
     }
 
-    /** Waits until the messages that are now due for a child have taken effect or are refused. */
+    @Override
     void awaitMessages(String receiver) {
         Supplier<List<Long>> due = () -> jdbc.queryForList(
                 "select id from supervised_message"
@@ -117,7 +119,7 @@ final class ClusterRunner implements Runner, AutoCloseable {
         until("the messages are delivered", () -> first.isEmpty() || Collections.disjoint(first, due.get()));
     }
 
-    /** Returns whether the child had a refused message. */
+    @Override
     boolean discardRefused(String receiver) {
         return jdbc.update(
                         "delete from supervised_message where cluster_name = ? and supervisor_name = 'default'"
@@ -134,6 +136,7 @@ final class ClusterRunner implements Runner, AutoCloseable {
                 child);
     }
 
+    @Override
     void moveAway(String child, String from) {
         DistributedSupervisor supervisor = cluster.supervisor(0);
         SupervisorNode other = supervisor.nodes().stream()

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Takes the steps of a program as runs of a job. */
-final class JobSubject implements ClusterRunner.Subject {
+final class JobSubject implements StarterRunner.Subject {
 
     private final ClusterRunner runner;
     private final SupervisorOperations operations;

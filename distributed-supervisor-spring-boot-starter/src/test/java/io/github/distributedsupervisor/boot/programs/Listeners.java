@@ -50,7 +50,7 @@ class Listeners {
         new Attempt(script, jdbc, supervisor, (effect, mark) -> {}).run();
     }
 
-    record Subject(ClusterRunner runner, Script script) implements ClusterRunner.Subject {
+    record Subject(ClusterRunner runner, Script script) implements StarterRunner.Subject {
 
         @Override
         public void take(Step step, Map<Aspect, Object> seen) {

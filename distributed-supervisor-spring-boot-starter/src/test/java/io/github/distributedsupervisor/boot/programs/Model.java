@@ -66,7 +66,7 @@ final class Model {
     }
 
     private void pass(Then then) {
-        if (then == Then.WAIT_A_DAY) {
+        if (then == Then.WAIT_AN_HOUR) {
             state.addAll(delayed);
             delayed.clear();
             saved = List.copyOf(state);

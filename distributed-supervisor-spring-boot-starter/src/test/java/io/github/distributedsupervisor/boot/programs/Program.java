@@ -96,7 +96,7 @@ record Program(Kind kind, List<Step> steps) {
     }
 
     private boolean allowsDelays(Step step) {
-        return kind.isTransactional() || step.then() != Then.WAIT_A_DAY;
+        return kind.isTransactional() || step.then() != Then.WAIT_AN_HOUR;
     }
 
     private boolean allowsCallback(Step step) {

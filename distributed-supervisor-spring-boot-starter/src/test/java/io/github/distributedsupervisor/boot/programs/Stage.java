@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
-import io.github.distributedsupervisor.test.ClusterNode;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -61,11 +61,13 @@ class Stage {
 
     /** Returns when the runs of {@code @Scheduled} methods that are due have reached their mailboxes. */
     static void awaitSchedulers(SupervisorCluster cluster) {
-        for (ClusterNode node : cluster.nodes()) {
-            CompletableFuture<Boolean> reached = new CompletableFuture<>();
-            node.applicationContext().getBean(ThreadPoolTaskScheduler.class).execute(() -> reached.complete(true));
-            reached.join();
-        }
+        cluster.nodes().forEach(node -> awaitScheduler(node.applicationContext()));
+    }
+
+    static void awaitScheduler(ApplicationContext context) {
+        CompletableFuture<Boolean> reached = new CompletableFuture<>();
+        context.getBean(ThreadPoolTaskScheduler.class).execute(() -> reached.complete(true));
+        reached.join();
     }
 
     static void insert(JdbcTemplate jdbc, String program, Aspect aspect, String mark) {
@@ -99,11 +101,13 @@ class Stage {
                         Stream.of(overrides))
                 .forEach(each -> properties.add("distributed-supervisor." + each));
         SupervisorCluster cluster = Clusters.start(Stage.class, nodes, properties);
-        cluster.node(0)
-                .applicationContext()
-                .getBean(JdbcTemplate.class)
+        createTable(cluster.node(0).applicationContext());
+        return cluster;
+    }
+
+    static void createTable(ApplicationContext context) {
+        context.getBean(JdbcTemplate.class)
                 .execute("create table if not exists program_mark (id bigint generated always as identity,"
                         + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");
-        return cluster;
     }
 }

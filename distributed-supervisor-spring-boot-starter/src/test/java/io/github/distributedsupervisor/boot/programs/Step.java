@@ -66,7 +66,7 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         SEND,
         /** An event for a durable listener. */
         PUBLISH,
-        /** A message to the child itself, with a delay of a day. It adds a mark such as "3.1.late" to the state. */
+        /** A message to the child itself, with a delay of an hour. It adds a mark such as "3.1.late" to the state. */
         DELAYED_SEND,
         REMINDER,
         ELEMENT,
@@ -89,7 +89,7 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         SLEEP,
         MOVE,
         /** The delays of its messages end. */
-        WAIT_A_DAY,
+        WAIT_AN_HOUR,
         /** It sleeps for longer than its {@code expireAfter}. */
         EXPIRE,
         /** An operator ends it. */

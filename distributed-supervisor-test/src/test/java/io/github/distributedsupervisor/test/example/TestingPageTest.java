@@ -21,6 +21,7 @@ class TestingPageTest {
         KIT + "RoomFailoverTest.java, plain",
         KIT + "RoomFailoverTest.java, partition",
         KIT + "../transactions/ProbedTransactionsTest.java, commits",
+        "../examples/accounts/src/test/java/com/example/accounts/AccountChildTest.java, slice",
         STARTER + "RoomApplicationTest.java, spring"
     })
     void showsCodeThatIsRun(String file, String mark) throws IOException {

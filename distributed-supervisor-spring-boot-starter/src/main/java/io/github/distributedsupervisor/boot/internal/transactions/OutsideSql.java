@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -174,6 +175,9 @@ final class OutsideSql {
         }
         try {
             Connection connection = holder.getConnection();
+            if (connection instanceof SupervisorOfTest.NestedConnection nested) {
+                return nested.statements().stream().anyMatch(WatchedDataSource::writes);
+            }
             String id = switch (connection.getMetaData().getDatabaseProductName()) {
                 case "PostgreSQL" -> "txid_current_if_assigned()";
                 case "H2" -> "TRANSACTION_ID()";

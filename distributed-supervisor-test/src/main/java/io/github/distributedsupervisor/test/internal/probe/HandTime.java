@@ -5,9 +5,10 @@ import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,15 +21,21 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
 
     private static final long BEGIN_MILLIS = 1_767_225_600_000L; // 2026-01-01, so that all test runs are the same
 
-    private final PriorityQueue<Task> tasks = new PriorityQueue<>(
-            Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
+    private final Queue<Task> tasks = new PriorityBlockingQueue<>(
+            16, Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final TestThread control = new TestThread();
-    private long nanos;
+    private final long beginMillis;
+    private volatile long nanos;
     private long count;
 
     /** Creates a clock. No time has passed yet. */
     public HandTime() {
+        this(BEGIN_MILLIS);
+    }
+
+    public HandTime(long beginMillis) {
         super(0);
+        this.beginMillis = beginMillis;
     }
 
     private final class Task extends FutureTask<Void> implements ScheduledFuture<Void> {
@@ -77,15 +84,23 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
             afterEach.run();
             next = tasks.peek();
         }
-        nanos = end;
+        nanos = Math.max(nanos, end); // a task may have let time pass too
+    }
+
+    /** When the next task is due, rounded up to milliseconds since the epoch. */
+    public long nextMillis() {
+        Task next = tasks.peek();
+        return next == null ? Long.MAX_VALUE : beginMillis + (next.due + 999_999) / 1_000_000;
     }
 
     /** Runs each task at once, because a child waits for them when it saves a checkpoint. */
     @Override
     public Timer control() {
         return timer().on(task -> {
-            control.execute(task);
-            control.runAll();
+            synchronized (control) {
+                control.execute(task);
+                control.runAll();
+            }
         });
     }
 
@@ -96,7 +111,7 @@ public final class HandTime extends ScheduledThreadPoolExecutor implements Time,
 
     @Override
     public long epochMillis() {
-        return BEGIN_MILLIS + millis();
+        return beginMillis + millis();
     }
 
     @Override

@@ -8,11 +8,32 @@ import java.util.concurrent.Executor;
 public final class TestThread implements Executor {
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private boolean running;
+    private final Executor runner;
+    private final Runnable added;
+    private volatile boolean running;
+
+    public TestThread() {
+        this(Runnable::run, () -> {});
+    }
+
+    /**
+     * @param runner runs the waiting tasks before it returns, or leaves them for a later call
+     * @param added called after each new task
+     */
+    public TestThread(Executor runner, Runnable added) {
+        this.runner = runner;
+        this.added = added;
+    }
 
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
+        added.run();
+    }
+
+    /** Whether {@link #runAll} has something to do. */
+    public boolean canRun() {
+        return !running && !tasks.isEmpty();
     }
 
     /** Whether a task runs now. */
@@ -22,6 +43,12 @@ public final class TestThread implements Executor {
 
     /** Runs all tasks, including those that are added by these tasks. Does nothing when a task calls it. */
     public void runAll() {
+        if (canRun()) {
+            runner.execute(this::drain);
+        }
+    }
+
+    private void drain() {
         if (running) {
             return;
         }

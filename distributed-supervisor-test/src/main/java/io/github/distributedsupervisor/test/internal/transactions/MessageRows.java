@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,23 @@ public final class MessageRows {
     private final Map<Long, StoredMessage> rows = new TreeMap<>();
     private final Set<Long> delayed = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
+    private final Consumer<NewMessage> inserted;
     private long lastId;
 
+    public MessageRows() {
+        this(message -> {});
+    }
+
+    public MessageRows(Consumer<NewMessage> inserted) {
+        this.inserted = inserted;
+    }
+
+    public synchronized List<StoredMessage> all() {
+        return List.copyOf(rows.values());
+    }
+
     synchronized void insert(NewMessage message) {
+        inserted.accept(message);
         lastId++;
         rows.put(lastId, new StoredMessage(lastId, message.receiver(), message.dueSince(), message.content(), null));
         if (message.delayed()) {

@@ -1,0 +1,127 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.test.TestSupervisor;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.springframework.context.ApplicationContext;
+
+/** Runs one program at a time without a cluster. It cannot read a saved state or the count of crashes. */
+final class LocalRunner extends StarterRunner {
+
+    private final ApplicationContext context;
+    private final TestSupervisor test;
+    private final Set<Long> refused = new HashSet<>();
+
+    LocalRunner(ApplicationContext context) {
+        this.context = context;
+        this.test = context.getBean(TestSupervisor.class);
+        Stage.createTable(context);
+    }
+
+    @Override
+    public synchronized List<Map<Aspect, Object>> run(Program program) {
+        test.reset();
+        refused.clear();
+        return super.run(program);
+    }
+
+    @Override
+    ApplicationContext context() {
+        return context;
+    }
+
+    @Override
+    ApplicationContext contextOfHost(Script script) {
+        return context;
+    }
+
+    @Override
+    Optional<SupervisorOperations> ofOtherNode(Script script) {
+        return Optional.empty();
+    }
+
+    @Override
+    Subject beanSubject(Program.Kind kind, Script script) {
+        String name = !kind.isJob() ? script.id : kind.isTransactional() ? "jobs0.transactional" : "jobs0.plain";
+        Script.RUNNING.put(name, script);
+        return new Subject() {
+            @Override
+            public void take(Step step, Map<Aspect, Object> seen) {
+                if (kind.isJob()) {
+                    Throwable failure = catchThrowable(() -> test.runJob(name));
+                    if (failure != null
+                            && (step.ending() == Step.Ending.RESULT
+                                    || !failure.getMessage().contains("has failed"))) {
+                        throw new IllegalStateException(failure);
+                    }
+                } else {
+                    context.publishEvent(new Listeners.Go(name));
+                    awaitMessages("actor:events");
+                    seen.put(Aspect.SET_ASIDE, discardRefused("actor:events"));
+                }
+            }
+
+            @Override
+            public void close() {
+                Script.RUNNING.remove(name);
+            }
+        };
+    }
+
+    @Override
+    void awaitUntil(String what, Callable<Boolean> condition) {
+        await(what).pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+            test.advance(Duration.ofMillis(200));
+            return condition.call();
+        });
+    }
+
+    @Override
+    void awaitMessages(String receiver) {
+        test.advance(Duration.ofSeconds(10));
+    }
+
+    @Override
+    boolean discardRefused(String receiver) {
+        return refused.addAll(test.failedMessages().stream()
+                .filter(each -> each.receiver().equals(receiver) && each.status() == FailedMessage.Status.REFUSED)
+                .map(FailedMessage::id)
+                .toList());
+    }
+
+    @Override
+    void endDelays(String receiver) {
+        test.advance(Duration.ofHours(1));
+    }
+
+    @Override
+    void awaitEndOfOwnMessages(String child) {
+        // they end at once
+    }
+
+    @Override
+    void awaitExpiry(String child, boolean hasReminders) {
+        test.advance(Duration.ofSeconds(1));
+    }
+
+    @Override
+    void awaitSchedulers() {
+        Stage.awaitScheduler(context);
+    }
+
+    @Override
+    void moveAway(String child, String from) {
+        context.getBean(DistributedSupervisor.class).operations().restart(child);
+    }
+}

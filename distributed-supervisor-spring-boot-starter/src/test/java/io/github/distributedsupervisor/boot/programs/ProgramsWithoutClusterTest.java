@@ -1,0 +1,26 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.annotation.DirtiesContext;
+
+@DirtiesContext
+@AutoConfigureTestSupervisor
+@SpringBootTest(
+        classes = Stage.class,
+        webEnvironment = SpringBootTest.WebEnvironment.NONE,
+        properties = {
+            "distributed-supervisor.defaults=v0.5",
+            "distributed-supervisor.cluster.type=database",
+            "distributed-supervisor.answers=io.github.distributedsupervisor.boot.programs.Attempt$ListedException",
+            "distributed-supervisor.restart.backoff.initial=10ms"
+        })
+class ProgramsWithoutClusterTest {
+
+    @Test
+    void programsGiveTheResultsOfANode(ApplicationContext context) {
+        new LocalRunner(context).assertProgramsHold(500);
+    }
+}

@@ -1,0 +1,107 @@
+package io.github.distributedsupervisor.boot.programs;
+
+import io.github.distributedsupervisor.boot.programs.Step.Effect;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Runs programs through the starter. A subclass has the nodes, or stands in for them. */
+abstract class StarterRunner implements Runner {
+
+    /** The child or job of one program. */
+    interface Subject extends AutoCloseable {
+
+        /** Returns when the step is over, with all its repetitions. */
+        void take(Step step, Map<Aspect, Object> seen);
+
+        @Override
+        void close();
+    }
+
+    abstract ApplicationContext context();
+
+    abstract ApplicationContext contextOfHost(Script script);
+
+    /** Reads the rows; empty where there are none. */
+    abstract Optional<SupervisorOperations> ofOtherNode(Script script);
+
+    abstract Subject beanSubject(Program.Kind kind, Script script);
+
+    abstract void awaitUntil(String what, Callable<Boolean> condition);
+
+    /** Waits until the messages that are now due for a child have taken effect or are refused. */
+    abstract void awaitMessages(String receiver);
+
+    /** Returns whether the child had a refused message. */
+    abstract boolean discardRefused(String receiver);
+
+    abstract void endDelays(String receiver);
+
+    abstract void awaitEndOfOwnMessages(String child);
+
+    abstract void awaitExpiry(String child, boolean hasReminders);
+
+    abstract void awaitSchedulers();
+
+    abstract void moveAway(String child, String from);
+
+    /** Runs random programs without the log, in which each of their crashes would have a stack trace. */
+    void assertProgramsHold(int usualCount) {
+        LoggingSystem logging = context().getBean(LoggingSystem.class);
+        String library = "io.github.distributedsupervisor";
+        LogLevel before = logging.getLoggerConfiguration(library).getConfiguredLevel();
+        logging.setLogLevel(library, Long.getLong("programs.seed") == null ? LogLevel.OFF : LogLevel.INFO);
+        try {
+            new Search(this).assertProgramsHold(usualCount);
+        } finally {
+            logging.setLogLevel(library, before);
+        }
+    }
+
+    @Override
+    public List<Map<Aspect, Object>> run(Program program) {
+        Script script = new Script(program.steps().get(0));
+        List<Map<Aspect, Object>> run = new ArrayList<>();
+        try (Subject subject = program.kind().isBean()
+                ? beanSubject(program.kind(), script)
+                : new ChildSubject(this, program.kind(), script)) {
+            for (Step step : program.steps()) {
+                Map<Aspect, Object> seen = new EnumMap<>(Aspect.class);
+                run.add(seen);
+                Script.Cue cue = new Script.Cue(step);
+                script.cue = cue;
+                subject.take(step, seen);
+                readMarks(script, run.size() == program.steps().size() ? program.steps() : List.of(step), seen);
+                seen.put(Aspect.ATTEMPTS, cue.attempts.get());
+                seen.put(Aspect.SEND_REFUSED, cue.sendRefused);
+            }
+        } catch (RuntimeException e) {
+            run.set(run.size() - 1, Map.of(Aspect.TROUBLE, e.toString()));
+        }
+        return run;
+    }
+
+    /** Asks the database only for what these steps can have written. */
+    private void readMarks(Script script, List<Step> steps, Map<Aspect, Object> seen) {
+        JdbcTemplate jdbc = context().getBean(JdbcTemplate.class);
+        if (steps.stream().anyMatch(step -> step.has(Effect.SQL))) {
+            seen.put(Aspect.ROWS, Stage.marks(jdbc, script.id, Aspect.ROWS));
+        }
+        if (steps.stream().anyMatch(step -> step.has(Effect.SEND))) {
+            awaitMessages("receiver:" + script.receiver());
+            seen.put(Aspect.RECEIVED, Stage.marks(jdbc, script.id, Aspect.RECEIVED));
+        }
+        if (steps.stream().anyMatch(step -> step.has(Effect.PUBLISH))) {
+            awaitMessages("hearer:events");
+            seen.put(Aspect.HEARD, Stage.marks(jdbc, script.id, Aspect.HEARD));
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.decisions.RunPlanner;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** The children of one supervisor during one test. Used by one thread at a time. */
+final class LocalChildren {
+
+    /** How long a job may need for the repetitions of one run. */
+    private static final Duration LONGEST_RUN = Duration.ofMinutes(1);
+
+    final ProbedWorld world;
+    private final ChildTypes types;
+    private final Map<String, StoredSpec> declared;
+    private final Map<String, ProbedLife> lives = new LinkedHashMap<>();
+
+    LocalChildren(ProbedWorld world, ChildTypes types, Map<String, StoredSpec> declared) {
+        this.world = world;
+        this.types = types;
+        this.declared = declared;
+    }
+
+    List<ProbedLife> all() {
+        return List.copyOf(lives.values());
+    }
+
+    /** A declared child starts when it is first asked for, because a slice may lack its beans. */
+    Optional<ProbedLife> find(String name) {
+        StoredSpec spec = declared.get(name);
+        if (spec != null && !lives.containsKey(name) && !types.isUrgent(spec.type())) {
+            start(spec);
+        }
+        return Optional.ofNullable(lives.get(name)).filter(life -> life.record().live());
+    }
+
+    Optional<ProbedLife> receiver(String name, boolean creates) {
+        return find(name)
+                .or(() -> Optional.ofNullable(creates ? types.onDemand(name) : null)
+                        .map(this::start));
+    }
+
+    ProbedLife start(StoredSpec spec) {
+        if (!types.knows(spec.type())) {
+            throw new UnknownChildTypeException(
+                    spec.type(),
+                    "the context of this test has no child type '" + spec.type() + "', but only " + types.known());
+        }
+        ProbedLife earlier = lives.get(spec.name());
+        if (earlier != null
+                && !earlier.thread.isRunning()
+                && earlier.record().spec().type().equals(spec.type())) {
+            earlier.beginAgain(spec);
+            return earlier;
+        }
+        ProbedLife life = new ProbedLife(
+                world,
+                spec,
+                types::makerOf,
+                types.classOf(spec.type()).orElse(Child.class),
+                types.onDemand(spec.name()));
+        lives.put(spec.name(), life);
+        life.begin();
+        return life;
+    }
+
+    /** Runs what is due within some time. */
+    void pass(Duration duration) {
+        runAll();
+        world.time().pass(duration, this::runAll);
+    }
+
+    private void runAll() {
+        do {
+            all().forEach(ProbedLife::settle);
+        } while (all().stream().anyMatch(life -> life.thread.canRun()));
+    }
+
+    /** The times at which a timer is due, or a child may sleep or expire. Some may be in the past. */
+    LongStream deadlines() {
+        long began = world.time().epochMillis() - world.time().millis();
+        return LongStream.concat(
+                LongStream.of(world.time().nextMillis()), all().stream().mapToLong(life -> {
+                    HostedChild hosted = life.host.find(life.name());
+                    return hosted == null ? life.record().expiresAt() : began + hosted.sleepsAtMillis();
+                }));
+    }
+
+    Set<String> jobs() {
+        return declared.values().stream()
+                .filter(spec -> types.isUrgent(spec.type()))
+                .map(StoredSpec::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** The job exists only for this run. */
+    void runJob(String name) {
+        pass(Duration.ofMillis(1)); // so that each run has its own time
+        ProbedLife job = start(Objects.requireNonNull(declared.get(name)).paused(true));
+        try {
+            pass(Duration.ZERO);
+            Set<String> schedules = RunPlanner.reminders(job.record().spec()).keySet();
+            String first = schedules.stream()
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("'" + name + "' has no @Scheduled method"));
+            Map<String, @Nullable Long> onlyNow = new HashMap<>();
+            schedules.forEach(each -> onlyNow.put(each, null));
+            onlyNow.put(first, world.time().epochMillis());
+            job.host.changeRuns(
+                    Objects.requireNonNull(job.host.find(name)),
+                    spec -> RunPlanner.remind(spec, onlyNow).paused(false),
+                    () -> {},
+                    () -> {});
+            awaitRun(job);
+        } finally {
+            job.end();
+        }
+    }
+
+    private void awaitRun(ProbedLife job) {
+        for (long waited = 0; waited < LONGEST_RUN.toMillis(); waited++) {
+            pass(Duration.ofMillis(Math.min(1, waited)));
+            for (StoredSpec.PlannedRun run : job.record().spec().runs()) {
+                StoredSpec.PastRun last = run.last();
+                if (last != null && last.failure() != null) {
+                    throw new AssertionError("the job '" + job.name() + "' has failed: " + last.failure());
+                } else if (last != null) {
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("the job '" + job.name() + "' is still being retried after a minute", job.failure());
+    }
+
+    void stopAll() {
+        for (ProbedLife life : all()) {
+            life.host.all().forEach(life.host.stops()::stopForShutdown);
+            life.thread.runAll();
+            life.host.close();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.messaging.MessageParts;
+import io.github.distributedsupervisor.internal.messaging.WaitingMessages;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.RetryRules;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+
+/** Hints the receivers of durable messages when a test asks for it. Used by one thread at a time. */
+record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows) {
+
+    private static final int MOST_ROUNDS = 100_000;
+
+    /** A listener pauses between its steps, and a child before its restart. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private static final int MOST_PAUSES = 110;
+
+    /** What a node does with the messages of a child that ends. */
+    static void ended(MessageTable table, ChildRecord child) {
+        table.deleteOwn(Map.of(child.startId(), child.name()));
+        table.failedOf(child.name())
+                .forEach(message -> table.fail(message, WaitingMessages.afterEnd(message), child.incarnation()));
+    }
+
+    void advance(Duration duration) {
+        long end = now() + duration.toMillis();
+        deliver();
+        while (now() < end) {
+            long next = LongStream.concat(
+                            children.deadlines(), rows.all().stream().mapToLong(LocalDelivery::dueAt))
+                    .filter(time -> time > now())
+                    .reduce(end, Math::min);
+            children.pass(Duration.ofMillis(next - now()));
+            deliver();
+            children.all().forEach(ProbedLife::sweep);
+        }
+    }
+
+    private static long dueAt(StoredMessage message) {
+        MessageFailure failure = message.failure();
+        return failure == null ? message.dueSince() : failure.retryAt();
+    }
+
+    /** Returns the receivers that have not taken a message which is due. */
+    List<String> deliver() {
+        int pauses = 0;
+        for (int round = 0; round < MOST_ROUNDS; round++) {
+            List<String> receivers = dueReceivers();
+            if (receivers.isEmpty() || pauses > MOST_PAUSES) {
+                return receivers;
+            }
+            List<StoredMessage> before = rows.all();
+            children.pass(pauses > 0 ? PAUSE : Duration.ZERO);
+            receivers.forEach(this::hint);
+            pauses = rows.all().equals(before) ? pauses + 1 : 0;
+        }
+        throw new AssertionError("the durable messages to " + dueReceivers() + " cause further ones without end");
+    }
+
+    private List<String> dueReceivers() {
+        table().releaseDelayed(now());
+        return table().heads("", Integer.MAX_VALUE).stream()
+                .filter(head -> head.retryAt() <= now() && types.knows(MessageTable.typeOf(head.receiver())))
+                .map(MessageTable.Head::receiver)
+                .toList();
+    }
+
+    private void hint(String receiver) {
+        table().next(receiver).messages().stream().findFirst().ifPresent(first -> {
+            try {
+                hintAt(first);
+            } catch (ChildStartException | ChildUnavailableException e) {
+                Defaults defaults = children.world.settings().behaviour().defaults();
+                fail(
+                        first,
+                        RetryRules.of(first, table(), defaults, children.world.time())
+                                .untried(String.valueOf(e.getMessage())));
+            } catch (RuntimeException answerOfStart) {
+                fail(first, MessageFailure.refusal(first, answerOfStart.toString()));
+            }
+        });
+    }
+
+    private void hintAt(StoredMessage first) {
+        boolean creates = MessageContent.onlyFor(first) == null;
+        ProbedLife life = children.receiver(first.receiver(), creates).orElse(null);
+        if (life == null && creates) {
+            fail(first, MessageFailure.refusal(first, "there is no such child, and its type does not start on demand"));
+        } else if (life == null) {
+            table().drop(first);
+        } else if (life.takesMessages()) {
+            life.hint();
+        } else {
+            throw new ChildUnavailableException("child '" + life.name() + "' is in quarantine");
+        }
+    }
+
+    private void fail(StoredMessage message, MessageFailure failure) {
+        table().fail(message, failure, MessageTable.ANY_INCARNATION);
+    }
+
+    List<FailedMessage> failed() {
+        return rows.all().stream()
+                .filter(row -> row.failure() != null)
+                .map(row -> MessageParts.describe(types, row, Objects.requireNonNull(row.failure())))
+                .toList();
+    }
+
+    private MessageTable table() {
+        return children.world.messages();
+    }
+
+    private long now() {
+        return children.world.time().epochMillis();
+    }
+}

@@ -1,0 +1,211 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.internal.calls.CallerContexts;
+import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.child.Observing;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.codec.ValueRules;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.messaging.SendingNode;
+import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
+import io.github.distributedsupervisor.test.internal.probe.HandTime;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
+import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Stands for the node of a supervisor without a cluster. It outlasts the tests, and each test gets new children, messages and time. */
+final class LocalNode implements SendingNode {
+
+    final CallingThreads threads;
+    final SupervisorAssembly.Plan plan;
+    final List<SentMessage> sent = new CopyOnWriteArrayList<>();
+    private final Application application;
+    private final ChildTypes types;
+    private final EventDispatcher events;
+    private final MemoryMessages table;
+    private final Supplier<DistributedSupervisor> supervisor;
+    private final Map<String, StoredSpec> declared = new ConcurrentHashMap<>();
+    private @Nullable LocalDelivery current;
+
+    /**
+     * @param ofTurns may change until the application has started
+     * @param ofSenders the transactions with which this thread would commit a message
+     */
+    record Application(Supplier<Transactions> ofTurns, Supplier<Transactions> ofSenders, MessagePolicies policies) {}
+
+    LocalNode(
+            SupervisorAssembly.Plan plan,
+            CallingThreads threads,
+            Application application,
+            Supplier<DistributedSupervisor> supervisor) {
+        Settings settings = plan.settings();
+        if (plan.codec() instanceof DefaultCodec own) {
+            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
+        }
+        this.plan = plan;
+        this.threads = threads;
+        this.application = application;
+        this.supervisor = supervisor;
+        this.types = new ChildTypes(
+                plan.factories(), plan.onDemand(), plan.codec(), settings.sizeLimits(), settings.restartIntensity());
+        this.events = new EventDispatcher(plan.listeners(), task -> {
+            Thread thread = new Thread(task, "distributed-supervisor-listener");
+            thread.setDaemon(true);
+            return thread;
+        });
+        this.table = new MemoryMessages(() -> delivery().rows(), application.ofSenders(), application.policies());
+    }
+
+    synchronized LocalDelivery delivery() {
+        if (current == null) {
+            ProbedWorld world = new ProbedWorld(
+                    plan.name(),
+                    new HandTime(System.currentTimeMillis()),
+                    threads::newThread,
+                    plan.codec(),
+                    plan.calls(),
+                    settings(),
+                    application.ofTurns(),
+                    table,
+                    events,
+                    supervisor,
+                    supervisor.get()::ref,
+                    this::ended);
+            current = new LocalDelivery(new LocalChildren(world, types, declared), types, new MessageRows(this::note));
+        }
+        return current;
+    }
+
+    void declare(List<ChildSpec> specs) {
+        types.declare(specs);
+        specs.forEach(spec -> spec.name().ifPresent(name -> declared.put(name, types.stored(spec, name))));
+    }
+
+    LocalChildren children() {
+        return delivery().children();
+    }
+
+    /** Empty while the test has not used the supervisor. */
+    synchronized Optional<LocalChildren> used() {
+        return Optional.ofNullable(current).map(LocalDelivery::children);
+    }
+
+    void reset() {
+        try {
+            used().ifPresent(LocalChildren::stopAll);
+        } finally {
+            sent.clear();
+            synchronized (this) {
+                current = null;
+            }
+        }
+    }
+
+    private void ended(ChildRecord child) {
+        if (settings().behaviour().defaults().includes(Defaults.V0_5) && child.transactional()) {
+            LocalDelivery.ended(table, child);
+        }
+    }
+
+    private void note(MessageTable.NewMessage message) {
+        String type = MessageTable.typeOf(message.receiver());
+        if (types.listenerOf(type) != null) {
+            return;
+        }
+        try {
+            MessageContent content = MessageContent.of(message.content());
+            sent.add(new SentMessage(
+                    type,
+                    EntityName.idOf(message.receiver()),
+                    content.signature().replaceFirst("\\(.*", ""),
+                    Collections.unmodifiableList(Arrays.asList(content.decode(plan.codec()))),
+                    Duration.ofMillis(Math.max(0, message.dueSince() - time().epochMillis()))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public ChildTypes types() {
+        return types;
+    }
+
+    @Override
+    public CallerContexts contexts() {
+        return plan.calls().contexts();
+    }
+
+    @Override
+    public @Nullable Observing observing() {
+        return null;
+    }
+
+    @Override
+    public MessageTable table() {
+        return table;
+    }
+
+    @Override
+    public Settings settings() {
+        return plan.settings();
+    }
+
+    @Override
+    public Time time() {
+        return children().world.time();
+    }
+
+    @Override
+    public @Nullable HostedChild find(String child) {
+        return children().find(child).map(life -> life.host.find(child)).orElse(null);
+    }
+
+    /** The interface stands for a type that the slice lacks. */
+    @Override
+    public String typeWith(Class<?> api, String method) {
+        boolean known = types.known().stream()
+                .flatMap(type -> types.classOf(type).stream())
+                .anyMatch(api::isAssignableFrom);
+        return known ? types.typeWith(api, method) : api.getSimpleName();
+    }
+
+    @Override
+    public boolean isKnownElsewhere(String type) {
+        return true;
+    }
+
+    @Override
+    public @Nullable String whoLacksFormat11() {
+        return null;
+    }
+
+    @Override
+    public Runnable sending(MessageTable.NewMessage message, boolean creates) {
+        return () -> {};
+    }
+}

@@ -1,0 +1,289 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.ChildId;
+import io.github.distributedsupervisor.ChildInfo;
+import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.StartResult;
+import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.messaging.MessageSender;
+import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.operations.SupervisorOperations;
+import io.github.distributedsupervisor.operations.SupervisorStatistics;
+import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The supervisor that an application gets in a test without a cluster. */
+final class LocalSupervisor implements DistributedSupervisor {
+
+    final LocalNode node;
+
+    LocalSupervisor(SupervisorAssembly.Plan plan, CallingThreads threads, LocalNode.Application application) {
+        this.node = new LocalNode(plan, threads, application, () -> this);
+    }
+
+    @Override
+    public String name() {
+        return node.plan.name();
+    }
+
+    @Override
+    public ChildRef startChild(ChildSpec spec) {
+        ChildRef ref = ref(nameOf(spec));
+        if (!startIfMissing(ref.name(), spec)) {
+            throw new ChildAlreadyStartedException(ref);
+        }
+        return ref;
+    }
+
+    @Override
+    public ChildRef startChild(ChildSpec spec, SupervisorNode on) {
+        return startChild(spec);
+    }
+
+    private static String nameOf(ChildSpec spec) {
+        return spec.name().orElseGet(() -> UUID.randomUUID().toString());
+    }
+
+    private boolean startIfMissing(String name, ChildSpec spec) {
+        CurrentChild.requireNoTransaction(name, false);
+        return node.threads.get(() -> {
+            boolean missing = node.children().find(name).isEmpty();
+            if (missing) {
+                node.children().start(node.types().stored(spec, name));
+            }
+            return missing;
+        });
+    }
+
+    @Override
+    public CompletableFuture<ChildRef> startChildAsync(ChildSpec spec) {
+        return CompletableFuture.supplyAsync(() -> startChild(spec), Runnable::run);
+    }
+
+    @Override
+    public List<StartResult> startChildren(Collection<ChildSpec> specs) {
+        return specs.stream().map(spec -> tryToStart(nameOf(spec), spec)).toList();
+    }
+
+    private StartResult tryToStart(String name, ChildSpec spec) {
+        try {
+            return new StartResult(name, startChild(spec.name(name)), null);
+        } catch (RuntimeException e) {
+            return new StartResult(name, null, e);
+        }
+    }
+
+    @Override
+    public CompletableFuture<List<StartResult>> startChildrenAsync(Collection<ChildSpec> specs) {
+        return CompletableFuture.completedFuture(startChildren(specs));
+    }
+
+    @Override
+    public ChildRef getOrStart(String name, ChildSpec spec) {
+        ChildRef ref = ref(name);
+        startIfMissing(name, spec);
+        return ref;
+    }
+
+    @Override
+    public CompletableFuture<ChildRef> getOrStartAsync(String name, ChildSpec spec) {
+        return CompletableFuture.supplyAsync(() -> getOrStart(name, spec), Runnable::run);
+    }
+
+    @Override
+    public boolean terminateChild(String name) {
+        return change(name, life -> true, ProbedLife::end);
+    }
+
+    @Override
+    public boolean terminateChild(ChildId id) {
+        return change(id.name(), life -> life.incarnation() == id.incarnation(), ProbedLife::end);
+    }
+
+    @Override
+    public ChildRef update(ChildSpec spec) {
+        String name =
+                spec.name().orElseThrow(() -> new IllegalArgumentException("an update needs the name of its child"));
+        if (!change(name, life -> true, life -> life.update(node.types().stored(spec, name)))) {
+            throw new ChildNotFoundException("there is no child '" + name + "'");
+        }
+        return ref(name);
+    }
+
+    @Override
+    public boolean releaseFromQuarantine(String name) {
+        return change(name, life -> life.status() == ChildStatus.QUARANTINED, life -> life.resume(StartReason.RESTART));
+    }
+
+    private boolean change(String name, Predicate<ProbedLife> condition, Consumer<ProbedLife> change) {
+        CurrentChild.requireNoTransaction(name, false);
+        return node.threads.get(() -> {
+            Optional<ProbedLife> found = node.children().find(name).filter(condition);
+            found.ifPresent(change);
+            return found.isPresent();
+        });
+    }
+
+    @Override
+    public <R extends @Nullable Object> R call(String name, Object message) {
+        return ref(name).call(message);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R call(String name, Object message, Duration timeout) {
+        return ref(name).call(message, timeout);
+    }
+
+    @Override
+    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message) {
+        return ref(name).callAsync(message);
+    }
+
+    @Override
+    public <R extends @Nullable Object> CompletableFuture<R> callAsync(String name, Object message, Duration timeout) {
+        return ref(name).timeout(timeout).callAsync(message);
+    }
+
+    @Override
+    public void cast(String name, Object message) {
+        ref(name).cast(message);
+    }
+
+    @Override
+    public boolean send(String name, Object message) {
+        return ref(name).send(message);
+    }
+
+    @Override
+    public ChildRef ref(String name) {
+        return new ProbedRef(
+                new LocalTarget(node, ChildSpec.checkName(name), node.settings().callTimeout(), true));
+    }
+
+    @Override
+    public <T> T entity(Class<T> api, String id) {
+        return entity(node.types().typeWith(api, "entity"), id, api);
+    }
+
+    @Override
+    public <T> T existingEntity(Class<T> api, String id) {
+        return existingEntity(node.types().typeWith(api, "existingEntity"), id, api);
+    }
+
+    @Override
+    public DurableMessages messages() {
+        return new MessageSender(node, Duration.ZERO);
+    }
+
+    @Override
+    public Optional<ChildInfo> whereis(String name) {
+        return node.threads.get(() -> node.children().find(name).map(life -> describe(life.record())));
+    }
+
+    private static ChildInfo describe(ChildRecord record) {
+        return ChildDescriptions.describe(
+                record, ChildDescriptions.statusOf(record), record.host() == null ? null : ProbedLife.NODE);
+    }
+
+    @Override
+    public Optional<ChildInfo> whois(ChildId id) {
+        return whereis(id.name()).filter(child -> child.incarnation() == id.incarnation());
+    }
+
+    @Override
+    public Map<String, ChildInfo> children() {
+        return childrenWhere(ChildRecord::live);
+    }
+
+    @Override
+    public Map<String, ChildInfo> localChildren() {
+        return childrenWhere(record -> record.live() && record.host() != null);
+    }
+
+    private Map<String, ChildInfo> childrenWhere(Predicate<ChildRecord> condition) {
+        Map<String, ChildInfo> found = new TreeMap<>();
+        node.threads.run(() -> node.children().all().stream()
+                .map(ProbedLife::record)
+                .filter(condition)
+                .forEach(record -> found.put(record.name(), describe(record))));
+        return found;
+    }
+
+    @Override
+    public List<SupervisorNode> nodes() {
+        return List.of(ProbedLife.NODE);
+    }
+
+    @Override
+    public Optional<SupervisorNode> nodeFor(String name) {
+        return Optional.of(ProbedLife.NODE);
+    }
+
+    @Override
+    public boolean isMine(String name) {
+        return true;
+    }
+
+    @Override
+    public SupervisorStatistics statistics() {
+        throw needsNode("statistics()");
+    }
+
+    @Override
+    public SupervisorOperations operations() {
+        Object identity = new Object();
+        return (SupervisorOperations) Proxy.newProxyInstance(
+                SupervisorOperations.class.getClassLoader(),
+                new Class<?>[] {SupervisorOperations.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "equals", "hashCode", "toString" -> method.invoke(identity, arguments);
+                    case "role" -> Optional.empty();
+                    case "restart" -> change((String) arguments[0], life -> true, ProbedLife::move);
+                    case "declare" -> {
+                        node.declare(((Collection<?>) arguments[0])
+                                .stream().map(ChildSpec.class::cast).toList());
+                        yield true;
+                    }
+                    default -> throw needsNode("operations()." + method.getName());
+                });
+    }
+
+    static UnsupportedOperationException needsNode(String what) {
+        return new UnsupportedOperationException(
+                what + " needs a real node. Test it without @AutoConfigureTestSupervisor");
+    }
+
+    @Override
+    public void join() {}
+
+    @Override
+    public boolean drain(Duration timeout) {
+        throw needsNode("drain");
+    }
+
+    @Override
+    public void close() {
+        node.threads.run(node::reset);
+    }
+}

@@ -1,0 +1,172 @@
+package io.github.distributedsupervisor.test;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
+import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import io.github.distributedsupervisor.test.internal.caller.CallerState;
+import io.github.distributedsupervisor.test.internal.caller.CallerUser;
+import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
+import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Role;
+
+/** The bean behind {@link AutoConfigureTestSupervisor}, which has all supervisors of its application. */
+@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+final class LocalSupervisors
+        implements TestSupervisor,
+                SupervisorOfTest,
+                BeanPostProcessor,
+                ApplicationListener<PayloadApplicationEvent<?>> {
+
+    private static final Transactions WITHOUT_SQL = new TransactionsWithoutSql();
+
+    final CallerState caller;
+    private final CallingThreads threads;
+    private final List<LocalNode> nodes = new CopyOnWriteArrayList<>();
+    private final List<Object> events = new CopyOnWriteArrayList<>();
+    private volatile Supplier<Transactions> application = () -> WITHOUT_SQL;
+
+    LocalSupervisors() {
+        this.caller = CallerState.create();
+        this.threads = new CallingThreads(
+                turns -> CallerUser.runWithout(() -> caller.runWithout(turns)),
+                () -> nodes.forEach(node -> node.used().ifPresent(children -> children.pass(Duration.ZERO))));
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof DataSource source ? caller.share(source, threads::isInTurn) : bean;
+    }
+
+    @Override
+    public DistributedSupervisorBuilder builder(MessagePolicies policies) {
+        LocalNode.Application parts = new LocalNode.Application(
+                () -> application.get(), () -> caller.sendsInTest() ? WITHOUT_SQL : application.get(), policies);
+        return DistributedSupervisor.builder((HazelcastInstance) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {HazelcastInstance.class, SupervisorAssembly.Replacement.class},
+                (proxy, method, arguments) -> {
+                    if (method.getDeclaringClass() != SupervisorAssembly.Replacement.class) {
+                        throw LocalSupervisor.needsNode("Hazelcast");
+                    }
+                    LocalSupervisor supervisor =
+                            new LocalSupervisor((SupervisorAssembly.Plan) arguments[0], threads, parts);
+                    nodes.add(supervisor.node);
+                    return supervisor;
+                }));
+    }
+
+    @Override
+    public boolean ownChildren() {
+        return true;
+    }
+
+    @Override
+    public void commitWith(Supplier<Transactions> given) {
+        application = given;
+    }
+
+    @Override
+    public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+        Runnable note = () -> events.add(event.getPayload());
+        List<Runnable> ofTurn = CurrentChild.outgoing();
+        if (ofTurn != null && CurrentChild.transaction() == CurrentChild.InTransaction.NO) {
+            ofTurn.add(() -> MemoryTransactions.whenTurnCommits(note));
+        } else if (caller.sendsInTest() || !(caller.whenCommitted(note) || MemoryTransactions.whenTurnCommits(note))) {
+            note.run();
+        }
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
+    }
+
+    @Override
+    public List<SentMessage> sentMessages() {
+        return nodes().stream().flatMap(node -> node.sent.stream()).toList();
+    }
+
+    @Override
+    public <E> List<E> publishedEvents(Class<E> type) {
+        caller.requireNoDoubt();
+        return events.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    @Override
+    public void deliver() {
+        List<String> stuck = threads.get(() -> nodes().stream()
+                .flatMap(node -> node.delivery().deliver().stream())
+                .toList());
+        List<FailedMessage> failed = failedMessages();
+        if (!failed.isEmpty()) {
+            throw new AssertionError("these durable messages have failed: " + failed
+                    + ". If the test expects that, call advance and failedMessages instead");
+        }
+        if (!stuck.isEmpty()) {
+            throw new AssertionError(stuck
+                    + " have not taken their durable messages. If they wait for a restart or a rate, call advance");
+        }
+    }
+
+    @Override
+    public void advance(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("time cannot go back by " + duration.negated());
+        }
+        threads.run(() -> nodes().forEach(node -> node.delivery().advance(duration)));
+    }
+
+    @Override
+    public List<FailedMessage> failedMessages() {
+        return nodes().stream()
+                .flatMap(node -> node.delivery().failed().stream())
+                .toList();
+    }
+
+    @Override
+    public void runJob(String name) {
+        Map<String, LocalChildren> jobs = new TreeMap<>();
+        nodes().forEach(node -> node.children().jobs().forEach(job -> jobs.put(job, node.children())));
+        LocalChildren owner = jobs.get(name);
+        if (owner == null) {
+            throw new IllegalArgumentException("the context of this test has no job '" + name + "', but only "
+                    + jobs.keySet() + ". A slice needs @EnableScheduling and an @Import of the job's bean");
+        }
+        threads.run(() -> owner.runJob(name));
+    }
+
+    private List<LocalNode> nodes() {
+        if (nodes.isEmpty()) {
+            throw new IllegalStateException(
+                    "the supervisor of this test is a mock, or distributed-supervisor.enabled is false");
+        }
+        caller.requireNoDoubt();
+        return nodes;
+    }
+
+    @Override
+    public void reset() {
+        threads.run(() -> nodes.forEach(LocalNode::reset));
+        events.clear();
+        caller.forgetSends();
+    }
+}

@@ -1,0 +1,115 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.exception.CallCycleException;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.protocol.Envelope;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Finds its child for each message, because a bean can keep a reference from one test to the next. */
+record LocalTarget(LocalNode node, String name, Duration timeout, boolean creates) implements ProbedTarget {
+
+    private static final Duration STEP = Duration.ofMillis(10);
+
+    @Override
+    public ProbedLife life() {
+        return node.threads
+                .get(this::receiver)
+                .orElseThrow(() -> new ChildNotFoundException(
+                        "there is no child '" + name + "'. The context of this test has the types "
+                                + node.types().known()));
+    }
+
+    private Optional<ProbedLife> receiver() {
+        return node.children().receiver(name, creates);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Object> ask(
+            Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
+        CurrentChild.requireNoTransaction(name, false);
+        Map<String, String> all = new HashMap<>(headers);
+        all.putAll(node.contexts().capture(name));
+        try {
+            return node.threads.get(() -> {
+                ProbedLife life = life();
+                CompletableFuture<@Nullable Object> answer = life.ask(kind, message, declared, all);
+                for (long left = timeout.dividedBy(STEP);
+                        left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
+                        left--) {
+                    node.children().pass(STEP);
+                }
+                return answer;
+            });
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** While the answer depends on another thread or a timer, the time of the children passes like the real one. */
+    @Override
+    public @Nullable Object call(Envelope.Kind kind, Object message, List<Class<?>> declared)
+            throws ExecutionException {
+        CurrentChild.requireNoTransaction(name, true);
+        if (node.threads.isInTurn()
+                && node.children()
+                        .find(name)
+                        .filter(life -> life.thread.isRunning())
+                        .isPresent()) {
+            throw new CallCycleException(
+                    "child '" + name + "' would wait for itself; use a cast for one of these calls");
+        }
+        CompletableFuture<@Nullable Object> answer = ask(kind, message, declared, Map.of());
+        for (long left = timeout.dividedBy(STEP); left >= 0; left--) {
+            try {
+                return answer.get(STEP.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                node.threads.run(() -> node.children().pass(STEP));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new OutcomeUnknownException(
+                        "interrupted while waiting for the answer of child '" + name + "'", e);
+            }
+        }
+        throw new ChildCallTimeoutException("child '" + name + "' has not answered within " + timeout);
+    }
+
+    @Override
+    public boolean tell(Envelope.Kind kind, Object message) {
+        CurrentChild.requireNoTransaction(name, false);
+        Map<String, String> context = node.contexts().capture(name);
+        return node.threads.get(() -> {
+            Optional<ProbedLife> found = receiver().filter(ProbedLife::takesMessages);
+            found.ifPresent(life -> node.threads.tell(() -> life.deliver(kind, message, context, reply -> {})));
+            return found.isPresent();
+        });
+    }
+
+    @Override
+    public Exception failureOf(Reply reply, List<Class<?>> declared) {
+        return node.children().world.failureOf(name, reply, declared);
+    }
+
+    @Override
+    public ProbedTarget withTimeout(Duration other) {
+        return new LocalTarget(node, name, other, creates);
+    }
+
+    @Override
+    public ProbedTarget existing() {
+        return new LocalTarget(node, name, timeout, false);
+    }
+}

@@ -1,0 +1,118 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.RestartIntensity;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.child.InstanceMaker;
+import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.spi.ChildFactory;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import io.github.distributedsupervisor.test.internal.probe.HandTime;
+import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
+import io.github.distributedsupervisor.test.internal.transactions.TransactionsWithoutSql;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Puts together the child of a {@link ChildProbe}. */
+final class LoneChild implements InstanceMaker {
+
+    final ProbedLife life;
+    final ProbedMessages messages;
+    private final ChildSpec spec;
+    private final ChildFactory factory;
+    private final MessageCodec codec;
+    private final CommitFaults faults = new CommitFaults();
+    private @Nullable Child child;
+
+    LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
+        Set<String> packages = Set.of(type.getPackageName());
+        HandTime time = new HandTime();
+        this.spec = spec;
+        this.factory = factory;
+        this.codec = new DefaultCodec(type.getClassLoader(), packages);
+        this.messages = new ProbedMessages(codec, time, type);
+        ProbedWorld world = new ProbedWorld(
+                "",
+                time,
+                TestThread::new,
+                codec,
+                CallRules.plain(type.getClassLoader(), packages, codec, defaults),
+                ProbedNode.SETTINGS,
+                TransactionsWithoutSql::new,
+                messages.table,
+                new EventDispatcher(List.of(), Thread::new),
+                messages::supervisor,
+                null,
+                ended -> {});
+        ChildFactory times =
+                !ChildClass.of(type).declared().annotation().isEmpty() && !Modifier.isAbstract(type.getModifiers())
+                        ? new ReflectiveChildFactory(type)
+                        : factory;
+        StoredSpec stored = StoredSpec.of(
+                ChildTypes.completed(spec, times::passivateAfter, times::expireAfter),
+                spec.name().orElse("probe"),
+                new byte[0],
+                RestartIntensity.DEFAULT);
+        this.life = new ProbedLife(world, stored, any -> this, type, null);
+    }
+
+    void requireTransactional() {
+        if (!life.record().transactional()) {
+            throw new IllegalStateException(
+                    "child '" + life.name() + "' has no commits, because it is not @Durable(transactional = true)");
+        }
+    }
+
+    void planFault(CommitFaults.Fault fault) {
+        requireTransactional();
+        faults.add(life.name(), fault);
+    }
+
+    @Override
+    public Transaction watch(Transaction begun) {
+        return faults.applyTo(life.name(), begun);
+    }
+
+    Child child() {
+        if (child == null) {
+            throw life.notRunning();
+        }
+        return child;
+    }
+
+    @Override
+    public Child make() throws Exception {
+        Object arguments = codec.decode(codec.encode(spec.arguments().toArray()));
+        child = factory.create(Arrays.asList((Object[]) Objects.requireNonNull(arguments)));
+        return child;
+    }
+
+    @Override
+    public Set<String> answers() {
+        return spec.answers();
+    }
+
+    @Override
+    public ChildFactory factory() {
+        return factory;
+    }
+
+    @Override
+    public void dispose(Child disposed) {
+        factory.destroy(disposed);
+        child = null;
+    }
+}

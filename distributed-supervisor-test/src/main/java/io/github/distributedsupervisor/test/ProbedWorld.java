@@ -1,0 +1,56 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.internal.calls.CallRules;
+import io.github.distributedsupervisor.internal.messaging.Messenger;
+import io.github.distributedsupervisor.internal.protocol.Reply;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.support.EventDispatcher;
+import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import io.github.distributedsupervisor.test.internal.probe.HandTime;
+import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link ProbedLife} finds around itself: alone in a probe, or shared with the other children of a test.
+ *
+ * @param application its transactions write no row
+ * @param refs null for a child that is alone
+ * @param ended gets the last record of each child that ends
+ */
+record ProbedWorld(
+        String name,
+        HandTime time,
+        Supplier<TestThread> threads,
+        MessageCodec codec,
+        CallRules calls,
+        Settings settings,
+        Supplier<Transactions> application,
+        MemoryMessages messages,
+        EventDispatcher events,
+        Supplier<DistributedSupervisor> supervisor,
+        @Nullable Function<String, ChildRef> refs,
+        Consumer<ChildRecord> ended) {
+
+    Exception failureOf(String child, Reply reply, List<Class<?>> declared) {
+        if (reply instanceof Reply.Failed failed) {
+            return calls.reader().read(child, failed, declared);
+        }
+        return reply instanceof Reply.Refused
+                ? new ChildUnavailableException("child '" + child + "' has ended")
+                : Messenger.failureOf(child, reply);
+    }
+
+    boolean isShared() {
+        return refs != null;
+    }
+}

@@ -1,0 +1,62 @@
+package io.github.distributedsupervisor.test;
+
+import io.github.distributedsupervisor.operations.FailedMessage;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Controls the children of a test with {@link AutoConfigureTestSupervisor}. Durable messages and events wait until the test
+ * delivers them.
+ */
+public interface TestSupervisor {
+
+    /**
+     * The durable messages that were committed in this test, whether delivered or not. If the context lacks the class
+     * of a receiver and the sender has named no type, the type is the simple name of the interface.
+     *
+     * @return the messages, oldest first
+     */
+    List<SentMessage> sentMessages();
+
+    /**
+     * The events that were published in this test and not rolled back, even if the context has no listener for them.
+     *
+     * @param type a class or interface of events that do not extend {@code ApplicationEvent}
+     * @param <E> that class
+     * @return the events, oldest first
+     */
+    <E> List<E> publishedEvents(Class<E> type);
+
+    /**
+     * Delivers the messages and events that are due, and those that they cause. Messages to types that the context lacks stay.
+     *
+     * @throws AssertionError when one has failed or was not taken. Use {@link #advance} to test that
+     */
+    void deliver();
+
+    /**
+     * Lets time pass for the children. Messages, events, retries, reminders, sleep and expiry each happen at their own time.
+     * Jobs do not run, and no other clock changes.
+     *
+     * @param duration how much time passes
+     */
+    void advance(Duration duration);
+
+    /**
+     * The messages and events whose last attempt has failed.
+     *
+     * @return those that wait for a retry, and those that were set aside
+     */
+    List<FailedMessage> failedMessages();
+
+    /**
+     * Runs a method with {@code @Scheduled} and {@code @OncePerCluster} once.
+     *
+     * @param name the name of the job, such as {@code invoiceJobs.send}
+     * @throws AssertionError when the run has failed
+     */
+    void runJob(String name);
+
+    /** Stops all children, and forgets their states, all messages and all events. This also happens after each test. */
+    void reset();
+}

@@ -1,0 +1,148 @@
+package io.github.distributedsupervisor.test.internal.caller;
+
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Suspends the transaction of a caller, so that Spring begins and commits those of the turns as on a node. In the transaction
+ * of a test, they get a {@link SavepointConnection} instead of a connection of the pool.
+ */
+final class CallerTransaction implements CallerState {
+
+    private static final boolean JPA = ClassUtils.isPresent(
+            "org.springframework.orm.jpa.EntityManagerHolder", CallerTransaction.class.getClassLoader());
+
+    private final AtomicBoolean written = new AtomicBoolean();
+    private volatile @Nullable String nameOfTest;
+    private volatile boolean testRuns;
+    private volatile boolean sentInTest;
+
+    /** The resources of the test's transaction while turns run in it. */
+    private volatile Map<Object, Object> shared = Map.of();
+
+    @Override
+    public void testBegins() {
+        nameOfTest = TransactionSynchronizationManager.getCurrentTransactionName();
+        testRuns = true;
+    }
+
+    @Override
+    public void testEnds() {
+        testRuns = false;
+    }
+
+    private boolean isOfTest() {
+        String name = TransactionSynchronizationManager.getCurrentTransactionName();
+        return TransactionSynchronizationManager.isActualTransactionActive() && name != null && name.equals(nameOfTest);
+    }
+
+    @Override
+    public void runWithout(Runnable turns) {
+        Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
+        boolean withEntities = JPA && testRuns && isOfTest();
+        if (withEntities) {
+            ManagedEntities.flush(resources.values());
+        }
+        shared = isOfTest() ? resources : Map.of();
+        Runnable resume = suspend(resources);
+        try {
+            turns.run();
+        } finally {
+            shared = Map.of();
+            resume.run();
+        }
+        if (written.getAndSet(false) && withEntities) {
+            ManagedEntities.refresh(resources.values());
+        }
+    }
+
+    /** A transaction manager would leave synchronization on, and an entity manager that is open for a request bound. */
+    private static Runnable suspend(Map<Object, Object> resources) {
+        List<TransactionSynchronization> callbacks = TransactionSynchronizationManager.isSynchronizationActive()
+                ? TransactionSynchronizationManager.getSynchronizations()
+                : null;
+        String name = TransactionSynchronizationManager.getCurrentTransactionName();
+        Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        boolean active = TransactionSynchronizationManager.isActualTransactionActive();
+        resources.keySet().forEach(TransactionSynchronizationManager::unbindResourceIfPossible);
+        TransactionSynchronizationManager.clear();
+        return () -> {
+            resources.forEach(TransactionSynchronizationManager::bindResource);
+            TransactionSynchronizationManager.setCurrentTransactionName(name);
+            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(isolation);
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+            TransactionSynchronizationManager.setActualTransactionActive(active);
+            if (callbacks != null) {
+                TransactionSynchronizationManager.initSynchronization();
+                callbacks.forEach(TransactionSynchronizationManager::registerSynchronization);
+            }
+        };
+    }
+
+    @Override
+    public Object share(DataSource source, BooleanSupplier inTurn) {
+        int modifiers = source.getClass().getModifiers();
+        ProxyFactory factory = new ProxyFactory(source);
+        factory.setProxyTargetClass(Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers));
+        factory.addAdvice((MethodInterceptor) call -> call.getMethod().getName().equals("getConnection")
+                        && inTurn.getAsBoolean()
+                        && shared.get(((ProxyMethodInvocation) call).getProxy()) instanceof ConnectionHolder holder
+                ? SavepointConnection.on(holder.getConnection(), () -> written.set(true))
+                : call.proceed());
+        return factory.getProxy();
+    }
+
+    @Override
+    public boolean sendsInTest() {
+        if (isOfTest()) {
+            sentInTest = true;
+        }
+        return isOfTest();
+    }
+
+    @Override
+    public void requireNoDoubt() {
+        if (sentInTest
+                && TransactionSynchronizationManager.getResourceMap().values().stream()
+                        .anyMatch(each -> each instanceof ConnectionHolder holder && holder.isRollbackOnly())) {
+            throw new IllegalStateException(
+                    "a bean has rolled back inside the transaction of the test, which takes back neither its rows nor"
+                            + " its messages and events. To test that rollback, put @Transactional(propagation = NOT_SUPPORTED) on the test method");
+        }
+    }
+
+    @Override
+    public void forgetSends() {
+        sentInTest = false;
+    }
+
+    @Override
+    public boolean whenCommitted(Runnable action) {
+        boolean active = TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive();
+        if (active) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    if (status == STATUS_COMMITTED) {
+                        action.run();
+                    }
+                }
+            });
+        }
+        return active;
+    }
+}
