@@ -32,6 +32,10 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- Optional: nodes that are applications of Spring Boot, only where the tested application is one. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.exception.ChildDeclinedException;
+import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.decisions.RunPlanner;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,22 +20,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** The children of one supervisor during one test. Used by one thread at a time. */
 final class LocalChildren {
+
+    private static final Logger LOG = LogText.logger(LocalChildren.class);
 
     /** How long a job may need for the repetitions of one run. */
     private static final Duration LONGEST_RUN = Duration.ofMinutes(1);
 
     final ProbedWorld world;
     private final ChildTypes types;
-    private final Map<String, StoredSpec> declared;
     private final Map<String, ProbedLife> lives = new LinkedHashMap<>();
 
-    LocalChildren(ProbedWorld world, ChildTypes types, Map<String, StoredSpec> declared) {
+    LocalChildren(ProbedWorld world, ChildTypes types) {
         this.world = world;
         this.types = types;
-        this.declared = declared;
+    }
+
+    private Map<String, StoredSpec> declared() {
+        return types.declarations(false).children();
     }
 
     List<ProbedLife> all() {
@@ -41,11 +49,21 @@ final class LocalChildren {
 
     /** A declared child starts when it is first asked for, because a slice may lack its beans. */
     Optional<ProbedLife> find(String name) {
-        StoredSpec spec = declared.get(name);
+        StoredSpec spec = declared().get(name);
         if (spec != null && !lives.containsKey(name) && !types.isUrgent(spec.type())) {
             start(spec);
         }
         return Optional.ofNullable(lives.get(name)).filter(life -> life.record().live());
+    }
+
+    void startDeclared() {
+        for (String name : declared().keySet()) {
+            try {
+                find(name);
+            } catch (ChildStartException | ChildDeclinedException e) {
+                LOG.warn("the declared child '{}' does not run in this test: {}", name, e.getMessage());
+            }
+        }
     }
 
     Optional<ProbedLife> receiver(String name, boolean creates) {
@@ -101,7 +119,7 @@ final class LocalChildren {
     }
 
     Set<String> jobs() {
-        return declared.values().stream()
+        return declared().values().stream()
                 .filter(spec -> types.isUrgent(spec.type()))
                 .map(StoredSpec::name)
                 .collect(Collectors.toSet());
@@ -110,7 +128,7 @@ final class LocalChildren {
     /** The job exists only for this run. */
     void runJob(String name) {
         pass(Duration.ofMillis(1)); // so that each run has its own time
-        ProbedLife job = start(Objects.requireNonNull(declared.get(name)).paused(true));
+        ProbedLife job = start(Objects.requireNonNull(declared().get(name)).paused(true));
         try {
             pass(Duration.ZERO);
             Set<String> schedules = RunPlanner.reminders(job.record().spec()).keySet();

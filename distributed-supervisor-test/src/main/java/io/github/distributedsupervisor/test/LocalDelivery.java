@@ -38,6 +38,7 @@ record LocalDelivery(LocalChildren children, ChildTypes types, MessageRows rows)
     }
 
     void advance(Duration duration) {
+        children.startDeclared();
         long end = now() + duration.toMillis();
         deliver();
         while (now() < end) {

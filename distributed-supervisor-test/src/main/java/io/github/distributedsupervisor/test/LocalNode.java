@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityName;
@@ -14,7 +13,6 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.SendingNode;
 import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -31,9 +29,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +45,6 @@ final class LocalNode implements SendingNode {
     private final EventDispatcher events;
     private final MemoryMessages table;
     private final Supplier<DistributedSupervisor> supervisor;
-    private final Map<String, StoredSpec> declared = new ConcurrentHashMap<>();
     private @Nullable LocalDelivery current;
 
     /**
@@ -96,14 +91,9 @@ final class LocalNode implements SendingNode {
                     supervisor,
                     supervisor.get()::ref,
                     this::ended);
-            current = new LocalDelivery(new LocalChildren(world, types, declared), types, new MessageRows(this::note));
+            current = new LocalDelivery(new LocalChildren(world, types), types, new MessageRows(this::note));
         }
         return current;
-    }
-
-    void declare(List<ChildSpec> specs) {
-        types.declare(specs);
-        specs.forEach(spec -> spec.name().ifPresent(name -> declared.put(name, types.stored(spec, name))));
     }
 
     LocalChildren children() {

@@ -223,6 +223,7 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     private Map<String, ChildInfo> childrenWhere(Predicate<ChildRecord> condition) {
         Map<String, ChildInfo> found = new TreeMap<>();
+        node.threads.run(() -> node.children().startDeclared());
         node.threads.run(() -> node.children().all().stream()
                 .map(ProbedLife::record)
                 .filter(condition)
@@ -261,8 +262,9 @@ final class LocalSupervisor implements DistributedSupervisor {
                     case "role" -> Optional.empty();
                     case "restart" -> change((String) arguments[0], life -> true, ProbedLife::move);
                     case "declare" -> {
-                        node.declare(((Collection<?>) arguments[0])
-                                .stream().map(ChildSpec.class::cast).toList());
+                        node.types()
+                                .declare(((Collection<?>) arguments[0])
+                                        .stream().map(ChildSpec.class::cast).toList());
                         yield true;
                     }
                     default -> throw needsNode("operations()." + method.getName());

@@ -28,9 +28,9 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
     public ProbedLife life() {
         return node.threads
                 .get(this::receiver)
-                .orElseThrow(() -> new ChildNotFoundException(
-                        "there is no child '" + name + "'. The context of this test has the types "
-                                + node.types().known()));
+                .orElseThrow(() -> new ChildNotFoundException("there is no child '" + name
+                        + "'. Each test begins without children, and its context has the types "
+                        + node.types().known()));
     }
 
     private Optional<ProbedLife> receiver() {
@@ -52,6 +52,12 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
                         left--) {
                     node.children().pass(STEP);
                 }
+                if (!answer.isDone()) {
+                    CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                            .execute(() -> answer.completeExceptionally(
+                                    new ChildCallTimeoutException("child '" + name + "' has not answered within "
+                                            + timeout + ". If it waits for a timer, call TestSupervisor.advance")));
+                }
                 return answer;
             });
         } catch (RuntimeException e) {
@@ -70,10 +76,11 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
                         .filter(life -> life.thread.isRunning())
                         .isPresent()) {
             throw new CallCycleException(
-                    "child '" + name + "' would wait for itself; use a cast for one of these calls");
+                    "child '" + name + "' would wait for itself; use a cast for one of these calls. Without a"
+                            + " cluster, that also happens when the caller is a subscriber of that child, or was called by it asynchronously");
         }
         CompletableFuture<@Nullable Object> answer = ask(kind, message, declared, Map.of());
-        for (long left = timeout.dividedBy(STEP); left >= 0; left--) {
+        while (true) {
             try {
                 return answer.get(STEP.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
@@ -84,7 +91,6 @@ record LocalTarget(LocalNode node, String name, Duration timeout, boolean create
                         "interrupted while waiting for the answer of child '" + name + "'", e);
             }
         }
-        throw new ChildCallTimeoutException("child '" + name + "' has not answered within " + timeout);
     }
 
     @Override

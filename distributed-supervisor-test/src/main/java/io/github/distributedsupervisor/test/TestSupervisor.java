@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * Controls the children of a test with {@link AutoConfigureTestSupervisor}. Durable messages and events wait until the test
  * delivers them.
+ *
+ * <p>A test with a real node can inject it too, but only for {@link #deliver}, which then waits, {@link #failedMessages} and {@link #reset}.
  */
 public interface TestSupervisor {
 
@@ -57,6 +59,6 @@ public interface TestSupervisor {
      */
     void runJob(String name);
 
-    /** Stops all children, and forgets their states, all messages and all events. This also happens after each test. */
+    /** Stops all children, and forgets their states, all messages and all events. Without a cluster, this also happens after each test. */
     void reset();
 }

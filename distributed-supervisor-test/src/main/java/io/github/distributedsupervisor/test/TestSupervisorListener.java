@@ -15,15 +15,22 @@ final class TestSupervisorListener extends AbstractTestExecutionListener {
 
     @Override
     public void beforeTestMethod(TestContext test) {
-        ifUsed(test, supervisors -> supervisors.caller.testBegins());
+        ifUsed(test, supervisors -> {
+            supervisors.reset(); // what the start of the application has done would exist only in the first test
+            supervisors.caller.testBegins();
+        });
     }
 
-    @Override
-    public void afterTestMethod(TestContext test) {
-        ifUsed(test, supervisors -> {
-            supervisors.caller.testEnds();
-            supervisors.reset();
-        });
+    /** Stops the children before Spring resets the mocks that they use. */
+    static final class After extends AbstractTestExecutionListener {
+
+        @Override
+        public void afterTestMethod(TestContext test) {
+            ifUsed(test, supervisors -> {
+                supervisors.caller.testEnds();
+                supervisors.reset();
+            });
+        }
     }
 
     private static void ifUsed(TestContext test, Consumer<LocalSupervisors> action) {

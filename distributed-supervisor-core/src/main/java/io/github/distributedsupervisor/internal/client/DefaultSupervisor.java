@@ -56,6 +56,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,7 @@ import org.jspecify.annotations.Nullable;
 public final class DefaultSupervisor implements DistributedSupervisor {
 
     private final String name;
-    private final Parts parts;
+    final Parts parts;
     private final Settings settings;
     private final CoordinatorClient coordinators;
     private final ChildStarter starter;
@@ -86,6 +87,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
             Auditor auditor,
             DeclarationWatch declarations,
             IntSupplier unconvertedRecords,
+            Supplier<Set<String>> storedNames,
             Messenger messenger,
             Channels channels,
             MessageSender.@Nullable Parts messages,

@@ -383,6 +383,7 @@ public final class SupervisorAssembly {
                         parts.auditor(),
                         parts.declarations(),
                         () -> parts.conversion().map(RecordConversion::left).orElse(0),
+                        plan.store() == null ? Set::of : plan.store()::names,
                         messenger,
                         channels.get(),
                         messages,

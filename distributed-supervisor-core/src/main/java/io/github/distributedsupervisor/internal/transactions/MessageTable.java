@@ -127,4 +127,7 @@ public interface MessageTable {
 
     /** Deletes all messages of a receiver, also those that are delayed or have failed. Returns whether there was one. */
     boolean deleteAll(String receiver);
+
+    /** Deletes all messages and pauses of the supervisor, between two tests. */
+    void clear();
 }

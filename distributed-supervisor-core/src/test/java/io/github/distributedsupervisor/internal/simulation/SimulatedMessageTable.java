@@ -76,6 +76,11 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
+    public void clear() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public boolean hasAny() {
         return !rows().isEmpty();
     }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.existing;
 
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import java.util.List;
@@ -27,6 +28,8 @@ class Shop {
         void mail();
 
         void ship();
+
+        String append(@RequestKey String key);
     }
 
     record Paid(String order) {}
@@ -58,6 +61,12 @@ class Shop {
             super("");
             this.sender = sender;
             this.jdbc = jdbc;
+        }
+
+        @Override
+        public String append(String key) {
+            setState(state() + key);
+            return state();
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.local;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
@@ -52,6 +53,8 @@ class Depot {
         int askBack(String other);
 
         CompletableFuture<String> later();
+
+        CompletableFuture<String> never();
     }
 
     static class SoldOut extends RuntimeException {}
@@ -143,6 +146,18 @@ class Depot {
                 throw new SoldOut();
             }
             return stock.amount();
+        }
+
+        @Override
+        public void onStop(StopReason reason) {
+            if (state() > 0) {
+                sender.send("stopped");
+            }
+        }
+
+        @Override
+        public CompletableFuture<String> never() {
+            return new CompletableFuture<>();
         }
 
         @Override

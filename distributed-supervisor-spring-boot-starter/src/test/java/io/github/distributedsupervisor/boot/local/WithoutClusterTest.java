@@ -7,8 +7,10 @@ import static org.mockito.Mockito.verifyNoInteractions;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.local.Depot.Order;
+import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
@@ -21,9 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.Mockito;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -69,7 +74,8 @@ class WithoutClusterTest {
     @AfterTransaction
     void nothingIsLeft() {
         assertThat(stock.amount()).isZero();
-        assertThat(supervisor.children()).isEmpty();
+        assertThat(supervisor.children()).containsOnlyKeys("main");
+        verifyNoInteractions(sender);
     }
 
     @Test
@@ -134,7 +140,7 @@ class WithoutClusterTest {
         verify(sender).send("expired a b");
 
         test.advance(Duration.ofDays(29));
-        assertThat(supervisor.children()).hasSize(1);
+        assertThat(supervisor.children()).containsKey(EntityName.of("order", "a b"));
         test.advance(Duration.ofDays(2));
         assertThatThrownBy(supervisor.existingEntity(Order.class, "a b")::taken)
                 .isInstanceOf(ChildNotFoundException.class);
@@ -178,6 +184,23 @@ class WithoutClusterTest {
         assertThat(supervisor.child("main", Order.class).ask("2")).isEqualTo(9);
         assertThatThrownBy(() -> order.askBack("2")).hasMessageContaining("would wait for itself");
         assertThat(order.later()).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("done");
+    }
+
+    @Test
+    void aMissingAnswerTimesOut() {
+        assertThatThrownBy(supervisor
+                        .ref("order:1")
+                        .timeout(Duration.ofMillis(50))
+                        .as(Order.class)
+                        .never()::join)
+                .hasCauseInstanceOf(ChildCallTimeoutException.class);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aCallFromAnotherThreadGetsAWarning(CapturedOutput output) {
+        assertThat(CompletableFuture.supplyAsync(order::look).join()).isZero();
+        assertThat(output.getOut()).contains("child 'order:1' does not join the transaction of the test");
     }
 
     @Test

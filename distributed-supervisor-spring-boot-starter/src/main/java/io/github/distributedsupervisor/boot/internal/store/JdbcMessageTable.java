@@ -384,6 +384,16 @@ public final class JdbcMessageTable implements MessageTable {
         return all > 0;
     }
 
+    @Override
+    public void clear() {
+        statements
+                .of(Purpose.WRITE)
+                .count(
+                        "DELETE FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?)",
+                        owner.key(),
+                        pauses.supervisor());
+    }
+
     private int changeFailed(String change, List<Long> ids) {
         return statements.once(Purpose.WRITE).change(change + FAILED + " AND id = ANY (?)", owner.key(), arrayOf(ids));
     }

@@ -175,8 +175,9 @@ final class OutsideSql {
         }
         try {
             Connection connection = holder.getConnection();
-            if (connection instanceof SupervisorOfTest.NestedConnection nested) {
-                return nested.statements().stream().anyMatch(WatchedDataSource::writes);
+            if (connection.isWrapperFor(SupervisorOfTest.NestedConnection.class)) {
+                return connection.unwrap(SupervisorOfTest.NestedConnection.class).statements().stream()
+                        .anyMatch(WatchedDataSource::writes);
             }
             String id = switch (connection.getMetaData().getDatabaseProductName()) {
                 case "PostgreSQL" -> "txid_current_if_assigned()";

@@ -1,16 +1,22 @@
 package io.github.distributedsupervisor.test.internal.caller;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -24,6 +30,9 @@ final class CallerTransaction implements CallerState {
     private static final boolean JPA = ClassUtils.isPresent(
             "org.springframework.orm.jpa.EntityManagerHolder", CallerTransaction.class.getClassLoader());
 
+    private static final Logger LOG = LogText.logger(CallerTransaction.class);
+
+    private final List<Object> sources = new CopyOnWriteArrayList<>();
     private final AtomicBoolean written = new AtomicBoolean();
     private volatile @Nullable String nameOfTest;
     private volatile boolean testRuns;
@@ -94,15 +103,43 @@ final class CallerTransaction implements CallerState {
 
     @Override
     public Object share(DataSource source, BooleanSupplier inTurn) {
+        if (source instanceof TransactionAwareDataSourceProxy aware) { // a transaction manager uses its target
+            DataSource target = Objects.requireNonNull(aware.getTargetDataSource());
+            aware.setTargetDataSource(sources.contains(target) ? target : (DataSource) share(target, inTurn));
+            return aware;
+        }
         int modifiers = source.getClass().getModifiers();
         ProxyFactory factory = new ProxyFactory(source);
         factory.setProxyTargetClass(Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers));
-        factory.addAdvice((MethodInterceptor) call -> call.getMethod().getName().equals("getConnection")
-                        && inTurn.getAsBoolean()
-                        && shared.get(((ProxyMethodInvocation) call).getProxy()) instanceof ConnectionHolder holder
-                ? SavepointConnection.on(holder.getConnection(), () -> written.set(true))
-                : call.proceed());
-        return factory.getProxy();
+        factory.addAdvice((MethodInterceptor) call -> {
+            ConnectionHolder holder = call.getMethod().getName().equals("getConnection") && inTurn.getAsBoolean()
+                    ? holderFor(((ProxyMethodInvocation) call).getProxy())
+                    : null;
+            return holder == null
+                    ? call.proceed()
+                    : SavepointConnection.on(holder.getConnection(), () -> written.set(true));
+        });
+        Object proxy = factory.getProxy();
+        sources.add(proxy);
+        return proxy;
+    }
+
+    /** Another post-processor may have wrapped the bean once more, and Spring then knows only that wrapper. */
+    private @Nullable ConnectionHolder holderFor(Object source) {
+        for (Map.Entry<Object, Object> each : shared.entrySet()) {
+            if (each.getValue() instanceof ConnectionHolder holder
+                    && (source.equals(each.getKey()) || sources.size() == 1)) {
+                return holder;
+            }
+        }
+        if (testRuns && nameOfTest != null) {
+            LOG.warn(
+                    "child '{}' does not join the transaction of the test {}, because it is called from another thread or transaction, or"
+                            + " uses another DataSource. It does not see the fixture, and its rows stay",
+                    CurrentChild.name(),
+                    nameOfTest);
+        }
+        return null;
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.github.distributedsupervisor.test.internal.caller;
 
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityNotFoundException;
 import java.util.Collection;
 import java.util.List;
-import org.hibernate.Session;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.ClassUtils;
 
@@ -23,22 +24,24 @@ final class ManagedEntities {
     /** Only Hibernate lists its entities. Those of another provider are detached. */
     static void refresh(Collection<Object> resources) {
         for (EntityManager manager : managersIn(resources)) {
-            if (HIBERNATE && manager.getDelegate() instanceof Session session) {
-                List.copyOf(session.getManagedEntities()).forEach(entity -> refresh(manager, entity));
+            if (HIBERNATE && manager.getDelegate() instanceof SessionImplementor session) {
+                refresh(session);
             } else {
                 manager.clear();
             }
         }
     }
 
-    private static void refresh(EntityManager manager, Object entity) {
-        try {
-            if (manager.contains(entity)) {
-                manager.refresh(entity);
-            }
-        } catch (EntityNotFoundException deleted) {
-            manager.detach(entity);
-        }
+    /** A failed refresh would mark the transaction for a rollback. */
+    private static void refresh(SessionImplementor session) {
+        Map<Boolean, List<Object>> byHasRow = List.<Object>copyOf(session.getManagedEntities()).stream()
+                .collect(Collectors.partitioningBy(entity -> session.getEntityPersister(null, entity)
+                                .getDatabaseSnapshot(session.getIdentifier(entity), session)
+                        != null));
+        byHasRow.getOrDefault(true, List.of()).stream()
+                .filter(session::contains)
+                .forEach(session::refresh);
+        byHasRow.getOrDefault(false, List.of()).forEach(session::detach);
     }
 
     private static List<EntityManager> managersIn(Collection<Object> resources) {

@@ -44,6 +44,8 @@ final class SavepointConnection implements InvocationHandler {
         @Nullable Object[] arguments = given == null ? new Object[0] : given;
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];
+            case "isWrapperFor" -> asksForNested(arguments) ? true : forward(ofTest, method, arguments);
+            case "unwrap" -> asksForNested(arguments) ? proxy : forward(ofTest, method, arguments);
             case "statements" -> List.copyOf(statements);
             case "getAutoCommit" -> autoCommit;
             case "isClosed" -> closed;
@@ -63,6 +65,10 @@ final class SavepointConnection implements InvocationHandler {
             }
             default -> forward(ofTest, method, arguments);
         };
+    }
+
+    private static boolean asksForNested(@Nullable Object[] arguments) {
+        return SupervisorOfTest.NestedConnection.class.equals(arguments[0]);
     }
 
     /** Also with auto-commit, because Hibernate may rely on a pool that has turned it off. */

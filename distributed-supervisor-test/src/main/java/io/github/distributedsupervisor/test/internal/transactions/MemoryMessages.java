@@ -93,6 +93,11 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
     }
 
     @Override
+    public void clear() {
+        rows.get().clear();
+    }
+
+    @Override
     public boolean hasAny() {
         return rows.get().hasAny();
     }

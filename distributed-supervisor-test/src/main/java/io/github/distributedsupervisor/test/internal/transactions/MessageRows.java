@@ -149,6 +149,12 @@ public final class MessageRows {
                 != null;
     }
 
+    synchronized void clear() {
+        rows.clear();
+        delayed.clear();
+        paused.clear();
+    }
+
     synchronized boolean hasAny() {
         return !rows.isEmpty() || !paused.isEmpty();
     }
