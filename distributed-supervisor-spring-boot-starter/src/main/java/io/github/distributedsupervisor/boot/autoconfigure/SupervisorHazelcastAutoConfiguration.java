@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
@@ -29,6 +30,7 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfigurati
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigResourceCondition;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConnectionDetails;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -74,6 +76,9 @@ class SupervisorHazelcastAutoConfiguration {
             ObjectProvider<HazelcastConfigCustomizer> customizers) {
         String application = context.getEnvironment().getProperty("spring.application.name");
         Config config = HazelcastConfigs.ownConfig(properties.cluster(), application, context.getClassLoader());
+        if (ImpliedSettings.hasDefaults(context.getEnvironment(), Defaults.V0_5)) {
+            context.getBeanProvider(LoggingSystem.class).ifUnique(HazelcastLog::shorten);
+        }
         TestContexts.allowMorePorts(context.getEnvironment(), config.getNetworkConfig());
         // Spring Boot calls the customizers only for a configuration from a file
         customizers.orderedStream().forEach(customizer -> customizer.customize(config));
