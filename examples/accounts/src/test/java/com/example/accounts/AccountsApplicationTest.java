@@ -64,6 +64,13 @@ class AccountsApplicationTest {
         assertThat(bookingsOf(id).stream().mapToLong(Long::longValue).sum()).isEqualTo(balance);
     }
 
+    /** The durable listener is a child too. */
+    private List<String> awakeAccounts() {
+        return supervisor.localChildren().keySet().stream()
+                .filter(name -> name.startsWith("account:"))
+                .toList();
+    }
+
     private List<Long> bookingsOf(String id) {
         return jdbc.sql("select amount from booking where account = ? order by id")
                 .param(id)
@@ -89,8 +96,7 @@ class AccountsApplicationTest {
         open("middle", 2_000);
         open("rich", 3_000);
         client.put().uri("empty").retrieve().toBodilessEntity();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> supervisor.localChildren().isEmpty());
+        await().atMost(Duration.ofMinutes(1)).until(() -> awakeAccounts().isEmpty());
         long incarnation = supervisor.whereis("account:rich").orElseThrow().incarnation();
 
         assertThat(client.get()
@@ -100,7 +106,7 @@ class AccountsApplicationTest {
                 .startsWith(new Bookings.Balance("rich", 3_000), new Bookings.Balance("middle", 2_000))
                 .endsWith(new Bookings.Balance("empty", 0));
 
-        assertThat(supervisor.localChildren()).isEmpty();
+        assertThat(awakeAccounts()).isEmpty();
         assertThat(supervisor.whereis("account:rich").orElseThrow().incarnation())
                 .isEqualTo(incarnation);
     }
