@@ -163,9 +163,19 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
             ExceptionForm<?> form = classes.formOf(layer.type());
             byte[] description = layer.values().get(Thrown.Layer.FORM);
             Throwable cause = causeOf(thrown);
+            Inherited inherited = form == null ? inheritedBy(type, thrown) : null;
             Exception copy = form != null && description != null
                     ? form.recreate(thrown.message(), codec.decode(description))
-                    : byFields(type, thrown, cause);
+                    : byFields(
+                            type,
+                            inherited == null
+                                    ? Throwable.class
+                                    : inherited.form().type(),
+                            thrown,
+                            cause);
+            if (inherited != null) {
+                inherited.fill(copy, thrown.message());
+            }
             if (cause != null) {
                 try {
                     copy.initCause(cause);
@@ -173,7 +183,7 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
                     // the form has set a cause
                 }
             }
-            if (form == null && !Objects.equals(copy.getMessage(), thrown.message())) {
+            if (form == null && inherited == null && !Objects.equals(copy.getMessage(), thrown.message())) {
                 throw new Incomplete("its message depends on more than its fields");
             }
             return copy;
@@ -188,14 +198,34 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
             return copy != null ? copy : new Throwable(cause.message());
         }
 
-        private Exception byFields(Class<?> type, Thrown thrown, @Nullable Throwable cause)
+        /** Null unless a superclass has a form, and fields that could not be sent. */
+        private @Nullable Inherited inheritedBy(Class<?> type, Thrown thrown) {
+            Inherited nearest = null;
+            for (Thrown.Layer layer : thrown.layers()) {
+                ExceptionForm<?> form = classes.formOf(layer.type());
+                byte[] description = layer.values().get(Thrown.Layer.FORM);
+                if (nearest == null
+                        && form != null
+                        && description != null
+                        && form.type().isAssignableFrom(type)) {
+                    nearest = new Inherited(form, codec.decode(description));
+                }
+                if (nearest != null && !layer.problem().isEmpty()) {
+                    return nearest;
+                }
+            }
+            return null;
+        }
+
+        /** @param above the first superclass whose fields are left out */
+        private Exception byFields(Class<?> type, Class<?> above, Thrown thrown, @Nullable Throwable cause)
                 throws ReflectiveOperationException, Incomplete {
             if (Modifier.isAbstract(type.getModifiers())) {
                 throw new Incomplete(type.getName() + " is abstract");
             }
             String message = overrides(type, "getMessage") ? thrown.innerMessage() : thrown.message();
             @Nullable Object[] arguments = {message};
-            for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+            for (Class<?> each = type; each != above; each = each.getSuperclass()) {
                 byte[] encoded = valuesOf(each, thrown).get(Thrown.Layer.ARGUMENTS);
                 JdkException known = JdkException.of(each);
                 if (known != null) {
@@ -204,7 +234,7 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
                 }
             }
             Exception copy = ExceptionClasses.create(type, arguments);
-            for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
+            for (Class<?> each = type; each != above; each = each.getSuperclass()) {
                 Map<String, byte[]> values = valuesOf(each, thrown);
                 for (Field field : ExceptionClasses.fieldsOf(each)) {
                     byte[] value = values.get(field.getName());
@@ -238,6 +268,29 @@ public record ExceptionReader(ExceptionClasses classes, MessageCodec codec) {
                 throw new Incomplete(layer.problem());
             }
             return layer.values();
+        }
+    }
+
+    /** The part of an exception that the form of a superclass has carried. */
+    private record Inherited(
+            ExceptionForm<?> form, @Nullable Object description) {
+
+        void fill(Exception copy, @Nullable String message) throws IllegalAccessException, Incomplete {
+            Exception source = form.recreate(message, description);
+            for (Class<?> each = form.type(); each != Throwable.class; each = each.getSuperclass()) {
+                for (Field field : ExceptionClasses.fieldsOf(each)) {
+                    field.setAccessible(true);
+                    field.set(copy, field.get(source));
+                }
+            }
+            if (!Objects.deepEquals(describe(form, copy), description)) {
+                throw new Incomplete(
+                        "the fields of " + form.type().getName() + " do not have all that its form carries");
+            }
+        }
+
+        private static <E extends Exception> @Nullable Object describe(ExceptionForm<E> form, Exception copy) {
+            return form.describe(form.type().cast(copy), any -> true);
         }
     }
 

@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.boot.market;
 import io.github.distributedsupervisor.RequestKey;
 import java.io.IOException;
 import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.server.ResponseStatusException;
 
 public interface Cart {
 
@@ -14,6 +16,22 @@ public interface Cart {
     class Closed extends RuntimeException {}
 
     class ClosedForGood extends Closed {}
+
+    class TooDear extends ResponseStatusException {
+        final int price;
+
+        TooDear(int price) {
+            super(HttpStatus.PAYMENT_REQUIRED, "too dear");
+            this.price = price;
+        }
+    }
+
+    class Invalid extends ErrorResponseException {
+        Invalid() {
+            super(HttpStatus.BAD_REQUEST);
+            getBody().setProperty("field", "article");
+        }
+    }
 
     /** The article also says what the method does after it has changed the state. */
     void add(String article) throws SoldOut, IOException;

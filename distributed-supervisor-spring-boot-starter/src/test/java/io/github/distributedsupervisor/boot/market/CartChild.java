@@ -38,6 +38,8 @@ public class CartChild extends EntityChild<List<String>> implements Cart {
         switch (article) {
             case "declared" -> throw new SoldOut();
             case "annotated" -> throw new ClosedForGood();
+            case "402" -> throw new TooDear(7);
+            case "400" -> throw new Invalid();
             case "404" -> throw new ResponseStatusException(HttpStatus.NOT_FOUND);
             case "502" -> throw new ResponseStatusException(HttpStatus.BAD_GATEWAY);
             case "checked" -> throw new IOException("checked");

@@ -73,7 +73,13 @@ abstract class EntityContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"declared, SoldOut", "annotated, ClosedForGood", "404, ResponseStatusException"})
+    @CsvSource({
+        "declared, SoldOut",
+        "annotated, ClosedForGood",
+        "404, ResponseStatusException",
+        "402, TooDear",
+        "400, Invalid"
+    })
     void aBusinessExceptionArrivesAsItselfAndLeavesNothing(String article, String exception) throws IOException {
         cart.add("tea");
 
@@ -89,6 +95,14 @@ abstract class EntityContract {
 
         assertThat(cart.summary()).isEqualTo("tea");
         assertThat(booked()).isOne();
+    }
+
+    @Test
+    void aSubclassOfAWebExceptionKeepsItsFieldsAndItsProblem() {
+        assertThatThrownBy(() -> cart.add("402"))
+                .hasFieldOrPropertyWithValue("price", 7)
+                .hasMessage(new Cart.TooDear(7).getMessage());
+        assertThatThrownBy(() -> cart.add("400")).hasFieldOrPropertyWithValue("body", new Cart.Invalid().getBody());
     }
 
     @Test
