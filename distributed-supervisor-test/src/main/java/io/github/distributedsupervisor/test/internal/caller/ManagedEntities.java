@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.ClassUtils;
@@ -34,7 +35,9 @@ final class ManagedEntities {
 
     /** A failed refresh would mark the transaction for a rollback. */
     private static void refresh(SessionImplementor session) {
-        Map<Boolean, List<Object>> byHasRow = List.<Object>copyOf(session.getManagedEntities()).stream()
+        Map<Boolean, List<Object>> byHasRow = Stream.of(
+                        session.getPersistenceContext().reentrantSafeEntityEntries())
+                .map(Map.Entry::getKey)
                 .collect(Collectors.partitioningBy(entity -> session.getEntityPersister(null, entity)
                                 .getDatabaseSnapshot(session.getIdentifier(entity), session)
                         != null));
