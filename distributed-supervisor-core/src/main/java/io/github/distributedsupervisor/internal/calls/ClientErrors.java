@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import java.util.Optional;
-
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +16,9 @@ public final class ClientErrors {
 
     /** Runs user code. */
     public static boolean isOne(Throwable failure) {
-        Optional<Class<?>> response = typesOf(failure.getClass()).filter(type -> type.getName().equals(RESPONSE)).findFirst();
+        Optional<Class<?>> response = typesOf(failure.getClass())
+                .filter(type -> type.getName().equals(RESPONSE))
+                .findFirst();
         if (response.isPresent()) {
             return is4xx(response.get(), "getStatusCode", failure);
         }
@@ -30,14 +30,17 @@ public final class ClientErrors {
         try {
             Method status = type.getMethod(getter);
             Object code = status.invoke(owner);
-            return code != null && (boolean) status.getReturnType().getMethod("is4xxClientError").invoke(code);
+            return code != null
+                    && (boolean)
+                            status.getReturnType().getMethod("is4xxClientError").invoke(code);
         } catch (ReflectiveOperationException e) {
             return false; // without a status, it is a crash
         }
     }
 
     private static Stream<Class<?>> typesOf(Class<?> type) {
-        Stream<Class<?>> parents = Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()));
+        Stream<Class<?>> parents =
+                Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()));
         return Stream.concat(Stream.of(type), parents.flatMap(ClientErrors::typesOf));
     }
 
