@@ -146,11 +146,13 @@ final class LocalSupervisor implements DistributedSupervisor {
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
     public <R extends @Nullable Object> R call(String name, Object message) {
         return ref(name).call(message);
     }
 
     @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // as the interface has it
     public <R extends @Nullable Object> R call(String name, Object message, Duration timeout) {
         return ref(name).call(message, timeout);
     }

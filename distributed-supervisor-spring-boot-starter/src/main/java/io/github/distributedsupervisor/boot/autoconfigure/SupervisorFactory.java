@@ -25,7 +25,6 @@ import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
-import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,14 +38,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Builds the supervisors that properties and beans describe. They accept no children before
@@ -140,12 +136,15 @@ class SupervisorFactory {
             SupervisorProperties properties,
             Supplier<@Nullable ChildStore> stores) {
         try {
-            configure(builder.name(name), properties);
+            new BuilderSettings(beanFactory, environment).apply(builder.name(name), properties);
         } catch (IllegalArgumentException e) {
             throw new InvalidSupervisorSetupException(
                     "The configuration of the supervisor '" + name + "' is not valid: " + e.getMessage(),
                     "Correct the properties that begin with 'distributed-supervisor.'.",
                     e);
+        }
+        if (ofTest != null) {
+            builder.quorum(Quorum.parse("majority")); // calls with @Once need one, and no database stands in for it
         }
         ChildTypes types = ChildTypes.find(beanFactory);
         types.registerWith(builder);
@@ -343,54 +342,5 @@ class SupervisorFactory {
     /** Creates the listener beans and delivers all events to them, including earlier ones. Idempotent. */
     void openEvents() {
         listeners.forEach(LateListener::open);
-    }
-
-    private void configure(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
-        builder.nodeName(StringUtils.hasText(properties.nodeName()) ? properties.nodeName() : null)
-                .callTimeout(properties.callTimeout())
-                .startTimeout(properties.startTimeout())
-                .handoffTimeout(properties.handoffTimeout())
-                .drainTimeout(properties.drainTimeout())
-                .sweepInterval(properties.sweepInterval())
-                .quorum(Quorum.parse(ofTest == null ? properties.minNodes() : "majority"))
-                .lease(properties.lease())
-                .rebalance(
-                        properties.rebalance().stableAfter(),
-                        properties.rebalance().maxConcurrentMoves())
-                .minResidency(properties.rebalance().minResidency())
-                .capacity(properties.mailbox().capacity(), properties.mailbox().maxInFlight())
-                .sizeLimits(bytes(properties.maxMessageSize()), bytes(properties.maxStateSize()))
-                .maxReceiptsSize(bytes(properties.maxReceiptsSize()))
-                .maxStreams(properties.streams().maxOpen())
-                .childThreads(properties.childThreads())
-                .backupCount(properties.backupCount())
-                .historySize(properties.historySize())
-                .restartIntensity(properties.restart().intensity())
-                .restartBackOff(properties.restart().backoff().toBackOff())
-                .nodes(properties.nodes().toArray(String[]::new))
-                .nodeMonitoring(properties.nodeMonitoring())
-                .virtualThreads(Threading.VIRTUAL.isActive(environment));
-        builder.defaults(Defaults.parse(properties.defaults()));
-        Optional.ofNullable(properties.applyDeclarations()).ifPresent(builder::applyDeclarations);
-        Optional.ofNullable(properties.expireCasts()).ifPresent(builder::expireCasts);
-        Optional.ofNullable(properties.strictValues()).ifPresent(builder::strictValues);
-        DataSize maxMemory = properties.mailbox().maxMemory();
-        if (maxMemory != null) {
-            builder.messageMemory(maxMemory.toBytes());
-        }
-        beanFactory.getBeanProvider(PlacementStrategy.class).ifUnique(builder::placement);
-        messagePackages(properties).stream().filter(StringUtils::hasText).forEach(builder::messagePackage);
-    }
-
-    private static int bytes(DataSize size) {
-        return (int) Math.max(-1, Math.min(Integer.MAX_VALUE, size.toBytes())); // core refuses values below 1
-    }
-
-    private List<String> messagePackages(SupervisorProperties properties) {
-        List<String> packages = new ArrayList<>(properties.messagePackages());
-        if (AutoConfigurationPackages.has(beanFactory)) {
-            packages.addAll(AutoConfigurationPackages.get(beanFactory));
-        }
-        return packages;
     }
 }

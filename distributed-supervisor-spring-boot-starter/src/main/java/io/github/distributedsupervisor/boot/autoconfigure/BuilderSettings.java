@@ -1,0 +1,69 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.Quorum;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.spi.PlacementStrategy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.thread.Threading;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
+
+/** Gives the builder of a supervisor the values of its properties. */
+record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment environment) {
+
+    void apply(DistributedSupervisorBuilder builder, SupervisorProperties properties) {
+        builder.nodeName(StringUtils.hasText(properties.nodeName()) ? properties.nodeName() : null)
+                .callTimeout(properties.callTimeout())
+                .startTimeout(properties.startTimeout())
+                .handoffTimeout(properties.handoffTimeout())
+                .drainTimeout(properties.drainTimeout())
+                .sweepInterval(properties.sweepInterval())
+                .quorum(Quorum.parse(properties.minNodes()))
+                .lease(properties.lease())
+                .rebalance(
+                        properties.rebalance().stableAfter(),
+                        properties.rebalance().maxConcurrentMoves())
+                .minResidency(properties.rebalance().minResidency())
+                .capacity(properties.mailbox().capacity(), properties.mailbox().maxInFlight())
+                .sizeLimits(bytes(properties.maxMessageSize()), bytes(properties.maxStateSize()))
+                .maxReceiptsSize(bytes(properties.maxReceiptsSize()))
+                .maxStreams(properties.streams().maxOpen())
+                .childThreads(properties.childThreads())
+                .backupCount(properties.backupCount())
+                .historySize(properties.historySize())
+                .restartIntensity(properties.restart().intensity())
+                .restartBackOff(properties.restart().backoff().toBackOff())
+                .nodes(properties.nodes().toArray(String[]::new))
+                .nodeMonitoring(properties.nodeMonitoring())
+                .virtualThreads(Threading.VIRTUAL.isActive(environment));
+        builder.defaults(Defaults.parse(properties.defaults()));
+        Optional.ofNullable(properties.applyDeclarations()).ifPresent(builder::applyDeclarations);
+        Optional.ofNullable(properties.expireCasts()).ifPresent(builder::expireCasts);
+        Optional.ofNullable(properties.strictValues()).ifPresent(builder::strictValues);
+        DataSize maxMemory = properties.mailbox().maxMemory();
+        if (maxMemory != null) {
+            builder.messageMemory(maxMemory.toBytes());
+        }
+        beanFactory.getBeanProvider(PlacementStrategy.class).ifUnique(builder::placement);
+        messagePackages(properties).stream().filter(StringUtils::hasText).forEach(builder::messagePackage);
+    }
+
+    private static int bytes(DataSize size) {
+        return (int) Math.max(-1, Math.min(Integer.MAX_VALUE, size.toBytes())); // core refuses values below 1
+    }
+
+    private List<String> messagePackages(SupervisorProperties properties) {
+        List<String> packages = new ArrayList<>(properties.messagePackages());
+        if (AutoConfigurationPackages.has(beanFactory)) {
+            packages.addAll(AutoConfigurationPackages.get(beanFactory));
+        }
+        return packages;
+    }
+}
