@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -57,6 +59,11 @@ abstract class ShopUnderTest {
                         "messages.max-delay=100ms",
                         "messages.types.text-message.concurrency=2",
                         "messages.types.text-message.max-attempts=1"));
+        // the build hides these warnings on PostgreSQL
+        cluster.node(0)
+                .applicationContext()
+                .getBean(LoggingSystem.class)
+                .setLogLevel("io.github.distributedsupervisor.internal", LogLevel.WARN);
         supervisor = cluster.supervisor(0);
         operations = cluster.supervisor(1).operations().messages();
         jdbc = cluster.node(0).applicationContext().getBean(JdbcTemplate.class);
@@ -78,6 +85,10 @@ abstract class ShopUnderTest {
 
     @AfterAll
     void stop() {
+        cluster.node(0)
+                .applicationContext()
+                .getBean(LoggingSystem.class)
+                .setLogLevel("io.github.distributedsupervisor.internal", null);
         cluster.close();
     }
 

@@ -28,7 +28,7 @@ class StartLogTest {
                         "distributed-supervisor.cluster.type=database",
                         "distributed-supervisor.cluster.port=24600",
                         "logging.level." + logger + "=info")
-                .run()
+                .run("--logging.level.root=info", "--logging.level.io.github.distributedsupervisor.boot=info")
                 .close();
 
         assertThat(output.getOut()).contains("has joined the cluster", "Members {size:1");
