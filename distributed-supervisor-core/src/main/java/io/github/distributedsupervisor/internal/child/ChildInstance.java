@@ -208,7 +208,7 @@ final class ChildInstance {
     boolean receive() {
         MessageInbox inbox = turns.transactions().inbox();
         StoredMessage next = inbox == null ? null : inbox.next();
-        if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused()) {
+        if (inbox != null && inbox.wasCreatedForNothing() && endIfUnused(inbox)) {
             return true;
         }
         if (inbox == null || next == null) {
@@ -220,16 +220,21 @@ final class ChildInstance {
         context.receives(null);
         used |= delivery.hasRun();
         if (delivery.wasDuplicate() && inbox.hasServedItsCreator()) {
-            endIfUnused();
+            endIfUnused(inbox);
+        } else if (delivery.wasDuplicate()) {
+            inbox.decideAtNextRead();
         }
         return true;
     }
 
     /** A message that has ended its receiver may create it again: if two nodes have found it, or if its key is sent once more. */
-    private boolean endIfUnused() {
+    private boolean endIfUnused(MessageInbox inbox) {
+        if (parts.mailbox().hasNext()) { // which may be only the hint of another node
+            inbox.decideAtNextRead();
+            return false;
+        }
         boolean unused = !used
-                && parts.owner().owner().isFirst(parts.name(), parts.owner().incarnation())
-                && !parts.mailbox().hasNext();
+                && parts.owner().owner().isFirst(parts.name(), parts.owner().incarnation());
         used = true;
         if (unused) {
             turns.take(Work.of(context::terminate));

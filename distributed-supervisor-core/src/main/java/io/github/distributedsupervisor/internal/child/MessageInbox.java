@@ -46,6 +46,7 @@ final class MessageInbox {
     private boolean mailboxIsNext;
     private boolean createdForNothing;
     private boolean mayBeCreated;
+    private boolean createdBeforeRead;
     private boolean hasAnswered;
     private long readAtMillis;
     private volatile long hintExpiresAtNanos;
@@ -139,6 +140,12 @@ final class MessageInbox {
         return mayBeCreated && place == null;
     }
 
+    /** The next read decides whether this child was created for nothing, even if its own hint could not create it. */
+    void decideAtNextRead() {
+        createdBeforeRead = mayBeCreated;
+        createdForNothing = false;
+    }
+
     private void read() {
         readAtMillis = parts.services().time().millis();
         served.addAll(unread);
@@ -147,9 +154,11 @@ final class MessageInbox {
             MessageTable.Batch read = table.next(parts.name());
             batch.addAll(read.messages());
             more = read.more();
-            mayBeCreated = served.stream()
-                    .anyMatch(hint -> MessageContent.CREATES.equals(
-                            hint.envelope().headers().get(MessageContent.HINT)));
+            mayBeCreated = createdBeforeRead
+                    || served.stream()
+                            .anyMatch(hint -> MessageContent.CREATES.equals(
+                                    hint.envelope().headers().get(MessageContent.HINT)));
+            createdBeforeRead = false;
             createdForNothing = mayBeCreated && (batch.isEmpty() || MessageContent.onlyFor(batch.element()) != null);
         } catch (RuntimeException e) {
             parts.owner().setBack("cannot read its durable messages: " + LogText.explain(e)); // a sweep hints again

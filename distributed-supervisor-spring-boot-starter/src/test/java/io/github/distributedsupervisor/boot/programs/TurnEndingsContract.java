@@ -206,6 +206,26 @@ abstract class TurnEndingsContract {
                 .containsEntry(Aspect.SET_ASIDE, false);
     }
 
+    /** Each change of a pause begins a sweep, whose hint meets the one that creates the child. */
+    @Test
+    void aSecondHintDoesNotKeepTheChildOfADuplicate() {
+        String name = EntityName.of("account", id);
+        Accounts.PLAYS.put(id, child -> child.context.terminate());
+        account("account").play("close");
+
+        for (int round = 0; round < 30; round++) {
+            await().until(() -> supervisor.whereis(name).isEmpty());
+            runner.cluster
+                    .supervisor(round % 2)
+                    .messages()
+                    .to("account", id, Account.class)
+                    .play("close");
+            runner.cluster.supervisor(1 - round % 2).operations().messages().resume("account");
+            runner.awaitMessages(name);
+        }
+        await().until(() -> supervisor.whereis(name).isEmpty());
+    }
+
     @Test
     void aDuplicateMessageLeavesNoChildThatItHasCreatedAndEndsNoOther() {
         String name = EntityName.of("account", id);
