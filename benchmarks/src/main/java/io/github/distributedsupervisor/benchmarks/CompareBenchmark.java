@@ -31,6 +31,11 @@ import java.util.stream.Stream;
 /**
  * Compares this library with Pekko, with Hazelcast alone and with another build of itself. Prints a table of medians,
  * and then a {@code RATIO} or {@code COUNT} line for each target.
+ *
+ * <p>Run it with {@code .ci/postgresql java -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -jar
+ * benchmarks/target/benchmarks.jar compare}. Each library runs in processes of its own, which warm up and are then
+ * measured in turns. This library has a quorum. Pekko has its split brain resolver, Jackson CBOR and, for starts,
+ * remembered entities.
  */
 public final class CompareBenchmark {
 

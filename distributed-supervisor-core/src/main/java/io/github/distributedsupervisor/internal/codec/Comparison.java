@@ -17,6 +17,18 @@ import org.jspecify.annotations.Nullable;
  * Compares a value with its copy by what is saved of them. The application's {@code equals} cannot decide this, because
  * it is often missing or looks only at an id. Containers of the JDK are compared by their content, so a defensive copy is
  * no change. Used for one value.
+ *
+ * <p>The writer and the reader give the objects the same numbers. These pair the elements of hash tables, and show
+ * which class has caused a difference.
+ *
+ * <p>Only code of the application can change a value, so the comparison is skipped if reading runs none. For a record,
+ * the class file shows whether the constructor has code. If it has, and all components are simple values, the record is
+ * only constructed once more and compared.
+ *
+ * <p>A class that serializes itself may have caches in fields that it does not write. A difference there is accepted if
+ * both objects write the same, are equal by {@code equals}, and no simple field has become empty. If
+ * {@code writeReplace} loses something, as Jackson's does with long decimals, the value is written by its fields
+ * instead. Every reader of format 7 understands that, but these bytes depend on the library's private fields.
  */
 final class Comparison {
 

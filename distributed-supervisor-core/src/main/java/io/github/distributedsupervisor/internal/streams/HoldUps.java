@@ -12,6 +12,19 @@ import java.util.stream.Collectors;
  * Ends the streams of a node whose subscribers hold up others. A shared publisher may go at the pace of its slowest
  * subscriber, and no publisher says whether it does. So this makes trials: it reads the sources of the full streams a
  * little further, and sees whether a stream that was waiting in vain gets elements at that moment. On the timer.
+ *
+ * <p>When a subscriber has been behind for 10 s and another stream waits, a trial lets the sources of all full streams be
+ * read further once. It takes all of them, because a publisher may wait for several. A source that has only ever
+ * computed elements on request, and released none for another stream, is left out.
+ *
+ * <p>A stream that is held up gets an element within 300 ms of each trial, and none in between. After six such
+ * responses in a row, with pauses of different lengths, the node ends the streams that have been behind for 30 s. If
+ * some of them have got the same objects as the waiting stream, it ends only those.
+ *
+ * <p>A trial reads 256 elements or 256 KB, which is enough for operators that request in batches. It adds what the
+ * subscriber has taken since the last trial, so that the source pauses even if the subscriber reads steadily. Because
+ * that fills the buffer, a trial that has shown nothing is repeated only after a change, and reads a single element
+ * once the buffer has half of its limit.
  */
 final class HoldUps {
 

@@ -7,7 +7,27 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that each committed message takes effect once and in order. It learns of effects from the receiver's method. */
+/**
+ * Checks that each committed message takes effect once and in order. It learns of effects from the receiver's method.
+ *
+ * <p>A service sends up to three messages in each transaction. Their ids are drawn at once, but the transaction ends up
+ * to ten seconds later, also if its node has died. It may roll back, or commit without a hint. Hints are also lost on
+ * their way. Some messages terminate the account, and some make it send one to itself. {@code MessageReferee} checks:
+ *
+ * <ul>
+ *   <li>When the method begins: Its message was committed.
+ *   <li>When its turn commits: The message has not taken effect before. None waits that was committed before this one was
+ *       inserted, or precedes it in its transaction.
+ *   <li>When a failure is saved: The message is neither refused nor a dead letter, because the account crashes only three
+ *       times.
+ *   <li>At the end: Each committed message has taken effect, unless the account is in quarantine, or a lost node whose
+ *       clock was ahead has planned the next attempt.
+ * </ul>
+ *
+ * <p>{@code MessageSimulationTest} also shows a failure without the deletion or the sweep, with a cursor, and when the highest ids are read
+ * first. There is only one receiver, so the pages and the window of a backlog are not reached. Neither are delayed
+ * messages, methods without a transaction, or operators.
+ */
 final class MessageReferee {
 
     private static final long NEVER = Long.MAX_VALUE;

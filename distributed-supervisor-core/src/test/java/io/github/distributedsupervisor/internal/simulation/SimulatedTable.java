@@ -14,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The table of the application, into which each turn of a transactional {@link Account} inserts itself, and the lock on the
  * account's row. Checks after each change that the row and the table agree.
+ *
+ * <p>In the mode {@code ROWS}, the account is transactional if the tens digit of the seed is odd. Each turn then
+ * inserts itself into a table, and commits that together with the account's row. Three of ten commits are refused, are
+ * lost, lose their answer, or keep the row locked and end late. A statement that meets the lock waits for that end, or
+ * fails. A method takes time, in which its node may be paused or replaced.
+ *
+ * <p>After each change of the row, {@code SimulatedTable} checks that the row has the state of the table's last turn. A
+ * turn commits only on top of that one, and no key is in the table twice. {@code TransactionRulesTest} plays each
+ * outcome of a commit, a pause in a method and a restore of the database, and shows that three rules are needed. Random
+ * seeds restore no database, and no turn waits for a connection.
  */
 final class SimulatedTable {
 

@@ -20,6 +20,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the turns of the {@link Account}. It knows each turn that any instance has taken, and the one before it. So the
  * turns of one <em>life</em>, from the creation of the child to its termination or expiry, form a tree.
+ *
+ * <p>One child, the {@code Account}, takes the real turns with {@code defaults: v0.5}, in each mode. It starts on
+ * demand, sleeps and expires. Its callers send bursts of calls with request keys, and repeat each until it is answered,
+ * and some again much later. A call sets or cancels a reminder, or terminates the account. Calls and reminders
+ * sometimes crash after their changes.
+ *
+ * <p>The state of the account is the number of its last turn. {@code TurnReferee} knows each turn and the one before
+ * it, and checks:
+ *
+ * <ul>
+ *   <li>When an instance begins, and at the end: State, reminder and receipts belong to one turn, which has not crashed. It
+ *       follows all answered turns, and has their receipts. No answered termination is undone.
+ *   <li>When a turn begins: It sees the reminder as the turn before has left it. Its key has not taken effect before, also
+ *       not before a termination or expiry. A reminder runs only if it is set.
+ *   <li>When an answer leaves: Its turn has not crashed, and agrees with all other answered turns. A key has one answer.
+ * </ul>
+ *
+ * <p>Answers may be lost only where checkpoints may, so never in the database mode. That a turn is saved wholly or not
+ * at all is checked without exception. A receipt may be missing once the time of the cluster has passed its ten
+ * minutes, which happens when that time leaps.
+ *
+ * <p>In the mode {@code ROWS}, the account has {@code fastFailover} in every other run of twenty seeds, beginning with
+ * 20 to 39. Each fourth node lacks the attribute, as during a deployment. Each node that has an instance reads it
+ * several times a second, and a read must show all turns that were answered before it was sent. An instance may act
+ * beside another one only if it has the attribute and has lost its row. {@code FastFailoverRulesTest} shows an outdated
+ * read without the write.
  */
 final class TurnReferee {
 

@@ -12,7 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds requests and writes that go on after the faults have ended, although no lease, sweep or schedule needs them. */
+/**
+ * Finds requests and writes that go on after the faults have ended, although no lease, sweep or schedule needs them.
+ *
+ * <p>After the faults have ended, a seed fails unless all of this happens within a limit:
+ *
+ * <ul>
+ *   <li>The members stop losing each other.
+ *   <li>Each call to the account is answered, its reminder runs, and it expires.
+ *   <li>For two sweeps, the nodes send only what leases and sweeps need, and write a record only for the run of a
+ *       schedule.
+ * </ul>
+ *
+ * <p>A seed also fails if 100,000 steps happen in one millisecond. {@code UnrestTest} shows each of these failures.
+ */
 final class Unrest {
 
     /** A cluster must be at rest for so long. What happens at each sweep shows twice in this time. */

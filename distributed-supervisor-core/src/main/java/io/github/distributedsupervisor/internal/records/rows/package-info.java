@@ -1,4 +1,30 @@
-/** Lets the row of each child decide who owns it. This is the recommended set-up. */
+/**
+ * Lets the row of each child decide who owns it. This is the recommended set-up.
+ *
+ * <p>These rules apply to passivated children:
+ *
+ * <ul>
+ *   <li>The take that wakes a child writes {@code RUNNING} at once, and the instance knows that its first state is
+ *       saved. So a read costs one load and one update. A start that takes more than a second is written as
+ *       {@code STARTING}. If a node dies within that second, {@code PoisonCheck} counts the child among those that have
+ *       just started. A temporary child wakes as {@code STARTING}, because a take that commits late would otherwise
+ *       look like its crash.
+ *   <li>On PostgreSQL, a take skips a locked row and is repeated for half a second, so it holds up neither its batch
+ *       nor a connection. Until it has got the lock, it decides nothing.
+ *   <li>{@code DueRows} loads the rows that are due within five sweeps, oldest first and at most 1,000 for each
+ *       coordinator. {@code Reconciler} then wakes or removes them. {@code DueTimes} marks a row that cannot wake, so
+ *       that it does not block the others. {@code MarkedRows} reads all marked rows again when the nodes change, and 20
+ *       at each sweep. That finds a repair, and a mark that a former coordinator has set late.
+ *   <li>One node counts the sleeping children, and the others tell it how many they have changed. {@code Recounts} lets
+ *       the count rest until that is a hundredth of the table.
+ *   <li>{@code RowRepair} evicts an entry when its row has the same version. It also compares the entries with the rows
+ *       of children that are awake: after a lost member or a merge, and every 15 sweeps, because a take can commit
+ *       late. After a loss, requests wait for this comparison. It does not read sleeping rows.
+ *   <li>An entry without a row is dropped only if the list of nodes proves that the database has not gone back.
+ *       Otherwise it is written back. The first revision of a row grows with the term, so a running child also covers
+ *       an earlier child with its name in a backup.
+ * </ul>
+ */
 @NullMarked
 package io.github.distributedsupervisor.internal.records.rows;
 

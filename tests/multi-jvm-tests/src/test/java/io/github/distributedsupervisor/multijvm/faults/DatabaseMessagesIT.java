@@ -19,7 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 
-/** Each committed durable message takes effect once and in its sender's order, and no other one does, whatever fails. */
+/**
+ * Each committed durable message takes effect once and in its sender's order, and no other one does, whatever fails.
+ *
+ * <p>Clients make 20,000 transfers among 100 accounts, of which every fourth ends now and then and returns with its
+ * next message. A service sends messages too, and a third of its transactions roll back. The faults are those of {@link DatabaseTransactionsIT}, at
+ * chosen steps of senders and of receivers.
+ *
+ * <p>Each send and each delivery inserts a row. After each fault, each committed message must be either waiting or
+ * delivered once, in its sender's order, and no other one may have arrived. At the end, no message waits and the sum is
+ * unchanged. When the application's pool turns the deletion of a message into a statement without effect, the checks
+ * must fail.
+ */
 @DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseMessagesIT {
 

@@ -23,7 +23,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 
-/** The SQL of transactional children and jobs commits with their turns, whatever fails. */
+/**
+ * The SQL of transactional children and jobs commits with their turns, whatever fails.
+ *
+ * <p>Two replicas run a transactional job each second, and two kinds of transactional children: one is
+ * {@code Stateful}, and the other loads its row in {@code onStart}. Clients repeat each keyed call until it is
+ * answered. The calls also set reminders, terminate children, and throw answers that roll back.
+ *
+ * <ul>
+ *   <li>{@code eachConfirmedCallHasOneRow}: kills and pauses at chosen steps of a turn, a split, cut connections, a
+ *       commit that succeeds after its host has given up, a node without the database, a restart of the database, a
+ *       rolling update.
+ *   <li>{@code behindPgBouncer}: a kill, a pause and cut connections, with PgBouncer in transaction mode.
+ *   <li>{@code promotionLosesNoConfirmedCall}: the promotion of a synchronous replica, after cancelled waits for it.
+ *   <li>{@code restoredDatabaseWins}: a restore under running nodes. Only calls that were confirmed after the backup
+ *       may be gone.
+ *   <li>{@code busyChildrenLeaveConnectionsForTheApplication}: 200 busy children and a pool of ten.
+ *   <li>{@code withoutTheOwnershipConditionACallHasTwoRows}: a pause, while the application's pool removes the
+ *       condition from the statement for the child's row. The checks must then fail.
+ * </ul>
+ *
+ * <p>Each call inserts a row with its key and with the total that the child had afterwards, and no constraint refuses a
+ * second one. After each fault, each confirmed call must have exactly one row, each total must be the sum of the
+ * earlier rows, and no due time of the job may have two rows. The tests set {@code restart.max-restarts: 0}, so a fault
+ * that counted as a crash would quarantine a child and fail them. They shorten {@code cluster.heartbeat-timeout} to 8
+ * s.
+ */
 @DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
 class DatabaseTransactionsIT {
 
