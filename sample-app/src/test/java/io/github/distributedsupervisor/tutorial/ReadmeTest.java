@@ -12,13 +12,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The application that README shows: word for word, small, and run on two nodes. */
+/** README's cart, and its set-up with the application of docs/children.md: word for word, small, and run on two nodes. */
 @ExtendWith(OutputCaptureExtension.class)
 class ReadmeTest {
 
@@ -42,14 +44,14 @@ class ReadmeTest {
     @Test
     void showsCompiledApplicationAndConfiguration() throws IOException {
         String readme = Files.readString(README);
-        assertThat(readme)
-                .contains("```java\n" + application() + "```\n")
-                .contains("```yaml\n" + Files.readString(CONFIGURATION) + "```\n");
+        assertThat(Files.readString(Path.of("../docs/children.md"))).contains("```java\n" + application() + "```\n");
+        assertThat(readme).contains("```yaml\n" + Files.readString(CONFIGURATION) + "```\n");
     }
 
-    @Test
-    void beginsWithLinesThatTheTutorialRuns() throws IOException {
-        String readme = Files.readString(README);
+    @ParameterizedTest
+    @ValueSource(strings = {"../README.md", "../docs/entities.md"})
+    void beginsWithLinesThatTheTutorialRuns(Path page) throws IOException {
+        String readme = Files.readString(page);
         int begin = readme.indexOf("```java\n") + "```java\n".length();
 
         assertThat(Files.readAllLines(Path.of("../docs/tutorial.md")))

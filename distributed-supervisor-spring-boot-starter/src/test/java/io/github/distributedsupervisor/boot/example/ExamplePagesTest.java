@@ -14,7 +14,7 @@ class ExamplePagesTest {
     @ParameterizedTest
     @CsvSource({
         "children.md, DeviceChild, @SupervisedChild",
-        "children.md, Transfers, @Service",
+        "non-transactional.md, Transfers, @Service",
         "guarantees.md, FencedStore, /** A table",
         "once-per-cluster.md, InvoiceJobs, @Component",
         "schedules.md, SubscriptionChild, @SupervisedChild"

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** The stream that README shows. */
+/** The stream that docs/streams.md shows. */
 class StreamExampleTest {
 
     interface Chat {
@@ -69,12 +69,12 @@ class StreamExampleTest {
     }
 
     @Test
-    void readmeShowsIt() throws IOException {
+    void pageShowsIt() throws IOException {
         String source =
                 Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
         String example = source.substring(source.indexOf("    interface Chat"), source.indexOf("    @Configuration"));
 
-        assertThat(Files.readString(Path.of("../README.md")))
+        assertThat(Files.readString(Path.of("../docs/streams.md")))
                 .contains(example.stripTrailing().stripIndent());
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringBootVersion;
 
-/** The example of the README runs on two nodes with Spring Boot 4. With an earlier one, the start says what works. */
+/** The example of docs/children.md runs on two nodes with Spring Boot 4. With an earlier one, the start says what works. */
 class SpringBootVersionIT {
 
     private static final String MAIN = "rooms.RoomApplication";
@@ -49,10 +49,10 @@ class SpringBootVersionIT {
     }
 
     private static List<String> compileExample(Path folder) throws IOException {
-        String readme = Files.readString(Path.of("../../README.md"));
-        int begin = readme.indexOf("@SpringBootApplication\nclass RoomApplication");
+        String page = Files.readString(Path.of("../../docs/children.md"));
+        int begin = page.indexOf("@SpringBootApplication\nclass RoomApplication");
         Path source = Files.writeString(
-                folder.resolve("RoomApplication.java"), HEAD + readme.substring(begin, readme.indexOf("```", begin)));
+                folder.resolve("RoomApplication.java"), HEAD + page.substring(begin, page.indexOf("```", begin)));
         List<String> classPath =
                 new ArrayList<>(Processes.classPathWithout("cache-api.*|jcache.*|caffeine.*|hazelcast-spring.*"));
         String[] arguments = {
