@@ -88,7 +88,7 @@
     <dependency>
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-starter-jdbc</artifactId>
-      <version>2.1.1</version>
+      <version>${spring-modulith.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -8,10 +8,14 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.thread.Threading;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
@@ -63,6 +67,15 @@ record BuilderSettings(ConfigurableListableBeanFactory beanFactory, Environment 
         List<String> packages = new ArrayList<>(properties.messagePackages());
         if (AutoConfigurationPackages.has(beanFactory)) {
             packages.addAll(AutoConfigurationPackages.get(beanFactory));
+        }
+        // A module test of Spring Modulith narrows those packages to its module, which also uses the values of others.
+        for (String name : beanFactory.getBeanDefinitionNames()) {
+            if (beanFactory.getBeanDefinition(name) instanceof AnnotatedBeanDefinition bean
+                    && bean.getFactoryMethodMetadata() == null
+                    && bean.getMetadata().isAnnotated(SpringBootApplication.class.getName())
+                    && !bean.getMetadata().hasAnnotation(AutoConfigurationPackage.class.getName())) {
+                packages.add(ClassUtils.getPackageName(bean.getMetadata().getClassName()));
+            }
         }
         return packages;
     }

@@ -1,0 +1,3 @@
+package io.github.distributedsupervisor.boot.modular.catalog;
+
+public record Article(String name) {}
