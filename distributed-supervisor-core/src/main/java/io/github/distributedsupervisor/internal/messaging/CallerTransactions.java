@@ -24,15 +24,19 @@ public final class CallerTransactions {
         this.isTransactional = isTransactional;
     }
 
+    /** The name of this thread's transaction; null if it has none, or only reads. */
+    @Nullable
+    String current() {
+        return writing.get();
+    }
+
     /** A sentence to be appended to a timeout; empty outside a transaction. */
-    String ofTimeout() {
-        String transaction = writing.get();
+    static String ofTimeout(@Nullable String transaction) {
         return transaction == null ? "" : ". It was called in " + advice(transaction);
     }
 
     /** Warns once for each name of a transaction. */
-    void called(String child) {
-        String transaction = writing.get();
+    void called(String child, @Nullable String transaction) {
         if (transaction != null
                 && warned.size() < MOST_WARNINGS
                 && isTransactional.test(child)

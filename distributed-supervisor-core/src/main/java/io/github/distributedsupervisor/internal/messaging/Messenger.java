@@ -249,7 +249,7 @@ public final class Messenger {
                     (value, failure) -> sending.ended(asText.get() != null ? asText.get() : failure), Runnable::run);
         }
         TimeoutCauses.Caller caller = new TimeoutCauses.Caller(
-                callers.isEmpty() ? CurrentChild.waiting() : callers, causes.transactions.ofTimeout());
+                callers.isEmpty() ? CurrentChild.waiting() : callers, causes.transactions.current());
         Pending pending = new Pending(
                 repeatable == null ? call.kind() : Envelope.Kind.INVOKE_ONCE,
                 sent,
@@ -264,7 +264,7 @@ public final class Messenger {
                 }));
         pending.repeatable = repeatable;
         send(name, pending, sending);
-        causes.transactions.called(name);
+        causes.transactions.called(name, caller.transaction());
     }
 
     private @Nullable RepeatableCall repeatableOf(Call call, Map<String, String> context) {

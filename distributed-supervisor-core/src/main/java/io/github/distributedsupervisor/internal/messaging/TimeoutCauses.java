@@ -92,14 +92,14 @@ public final class TimeoutCauses {
     }
 
     /** @param children those that wait for the answer, the sender last */
-    record Caller(List<String> children, String ofTransaction) {}
+    record Caller(List<String> children, @Nullable String transaction) {}
 
     /** Adds the likely cause to the failure of a message. */
     RuntimeException explain(RuntimeException failure, String child, Caller caller) {
         if (failure instanceof ChildCallTimeoutException) {
             return new ChildCallTimeoutException(failure.getMessage()
                     + ofBottlenecks(child)
-                    + caller.ofTransaction()
+                    + CallerTransactions.ofTimeout(caller.transaction())
                     + ofCallers(child, caller.children())
                     + ofRestarts(child)
                     + ofThreads(child));
