@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.calls.ExceptionClasses;
 import io.github.distributedsupervisor.internal.calls.OnceRules;
 import io.github.distributedsupervisor.internal.child.ReflectiveChildFactory;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
+import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -338,7 +339,7 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
                 settings.sizeLimits(),
                 OnceRules.of(maxReceiptsSize, settings, store != null),
                 settings.behaviour().defaults());
-        DistributedSupervisor supervisor = SupervisorAssembly.assemble(new SupervisorAssembly.Plan(
+        DistributedSupervisor supervisor = SupervisorAssembly.assemble(new NodePlan(
                 hazelcast,
                 name,
                 nodeName,

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.codec.ValueRules;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.messaging.SendingNode;
-import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalNode implements SendingNode {
 
     final CallingThreads threads;
-    final SupervisorAssembly.Plan plan;
+    final NodePlan plan;
     final List<SentMessage> sent = new CopyOnWriteArrayList<>();
     private final Application application;
     private final ChildTypes types;
@@ -54,7 +54,7 @@ final class LocalNode implements SendingNode {
     record Application(Supplier<Transactions> ofTurns, Supplier<Transactions> ofSenders, MessagePolicies policies) {}
 
     LocalNode(
-            SupervisorAssembly.Plan plan,
+            NodePlan plan,
             CallingThreads threads,
             Application application,
             Supplier<DistributedSupervisor> supervisor) {

@@ -14,7 +14,7 @@ import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.messaging.MessageSender;
-import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
+import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
@@ -38,7 +38,7 @@ final class LocalSupervisor implements DistributedSupervisor {
 
     final LocalNode node;
 
-    LocalSupervisor(SupervisorAssembly.Plan plan, CallingThreads threads, LocalNode.Application application) {
+    LocalSupervisor(NodePlan plan, CallingThreads threads, LocalNode.Application application) {
         this.node = new LocalNode(plan, threads, application, () -> this);
     }
 

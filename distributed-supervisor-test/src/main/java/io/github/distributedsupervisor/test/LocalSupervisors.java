@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.test;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
+import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.node.SupervisorAssembly;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
@@ -67,8 +68,7 @@ final class LocalSupervisors
                     if (method.getDeclaringClass() != SupervisorAssembly.Replacement.class) {
                         throw LocalSupervisor.needsNode("Hazelcast");
                     }
-                    LocalSupervisor supervisor =
-                            new LocalSupervisor((SupervisorAssembly.Plan) arguments[0], threads, parts);
+                    LocalSupervisor supervisor = new LocalSupervisor((NodePlan) arguments[0], threads, parts);
                     nodes.add(supervisor.node);
                     return supervisor;
                 }));

@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.core.env.Environment;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
@@ -76,6 +78,24 @@ class AccountsApplicationTest {
                 .param(id)
                 .query(Long.class)
                 .list();
+    }
+
+    @Test
+    void theBonusCommandCallsAsAClient(@Autowired Environment node) {
+        open("lucky", 1);
+
+        try (var command = SpringApplication.run(
+                AccountsApplication.class,
+                "lucky",
+                "--spring.profiles.active=bonus",
+                "--spring.datasource.url=" + node.getProperty("spring.datasource.url"),
+                "--distributed-supervisor.cluster.port=22900",
+                "--distributed-supervisor.cluster.name=" + node.getProperty("distributed-supervisor.cluster.name"))) {
+            assertThat(command.getBean(DistributedSupervisor.class).nodes())
+                    .singleElement()
+                    .matches(each -> !each.local());
+        }
+        awaitBalance("lucky", 501);
     }
 
     @Test

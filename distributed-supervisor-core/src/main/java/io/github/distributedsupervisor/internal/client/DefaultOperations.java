@@ -288,6 +288,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public void declare(Collection<ChildSpec> specs) {
+        requireNode("declare children");
         if (parts.node().hasJoined()) {
             throw new IllegalStateException(
                     "declare children before the node joins: build it with joinLater(), and then call join()");
@@ -297,6 +298,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public boolean applyDeclaration(String name) {
+        requireNode("apply the declaration of child '" + name + "'");
         StoredSpec spec = parts.types().declarations(true).of(ChildSpec.checkName(name));
         if (spec == null && record(name).isPresent()) {
             throw new NodeUnavailableException("child '" + name + "' stays as it is: node '"
@@ -381,6 +383,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public void replaceState(String name, String version, Object state) {
+        requireNode("replace the state of child '" + name + "'");
         new SavedStates(parts, descriptions)
                 .replace(
                         ChildSpec.checkName(name),
@@ -390,10 +393,18 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public boolean purge(String name) {
+        requireNode("purge child '" + name + "'");
         return new Purge(parts, terminate, ChildSpec.checkName(name)).run();
     }
 
     // ---- helpers
+
+    private void requireNode(String action) {
+        if (parts.directory().isClient()) {
+            throw new IllegalStateException(
+                    "a process with distributed-supervisor.role=client cannot " + action + ". Do that on a node");
+        }
+    }
 
     /** Asks one node. Returns null when it does not answer in time. */
     private @Nullable NodeReply ask(SupervisorNode node, NodeRequest request) {
@@ -463,6 +474,7 @@ final class DefaultOperations implements SupervisorOperations {
 
     @Override
     public int acceptLostNodes() {
+        requireNode("accept lost nodes");
         coordinators.requireOpen();
         int lost = parts.context().status().acceptLosses();
         LOG.warn("an operator has declared that the missing nodes will not come back; {} of them are known", lost);
@@ -489,8 +501,8 @@ final class DefaultOperations implements SupervisorOperations {
      * it, this fails, because no quorum confirms the lease of that node.
      */
     Optional<ChildRecord> confirmedRecord(String name, Duration patience) {
-        if (parts.node().hasLeft()) {
-            return record(name, patience); // it has no lease any more; the coordinator checks what it has read
+        if (parts.node().onlySends()) {
+            return record(name, patience); // it has no lease; the coordinator checks what it has read
         }
         CompletableFuture<@Nullable ChildRecord> confirmed = parts.keeper().confirmedRead(() -> read(name));
         try {

@@ -149,12 +149,11 @@ public final class DefaultSupervisor implements DistributedSupervisor {
 
     @Override
     public DurableMessages messages() {
-        MessageSender.Parts messages = parts.messages();
-        if (messages == null) {
-            throw new IllegalStateException("durable messages need distributed-supervisor.cluster.type=database and"
-                    + " distributed-supervisor.cluster.records=database, on PostgreSQL or H2");
-        }
-        return new MessageSender(messages, Duration.ZERO);
+        return MessageSender.of(parts.messages());
+    }
+
+    public boolean isKnownOnNodes(String type) {
+        return !parts.directory().view().nodesFor(type).isEmpty();
     }
 
     @Override

@@ -16,7 +16,8 @@ public interface LocalNode {
 
     boolean isDrained();
 
-    boolean hasLeft();
+    /** Whether this is a client, or a node that has handed off its children for good. Neither has a lease. */
+    boolean onlySends();
 
     boolean close(BooleanSupplier castsAreUnsent);
 

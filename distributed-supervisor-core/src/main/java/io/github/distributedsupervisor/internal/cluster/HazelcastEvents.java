@@ -9,6 +9,7 @@ import com.hazelcast.partition.MigrationState;
 import com.hazelcast.partition.PartitionLostEvent;
 import com.hazelcast.partition.PartitionLostListener;
 import com.hazelcast.partition.ReplicaMigrationEvent;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import io.github.distributedsupervisor.internal.transport.PartitionInternals;
@@ -67,9 +68,14 @@ public final class HazelcastEvents implements MembershipListener, MigrationListe
 
     @Override
     public void memberRemoved(MembershipEvent event) {
-        lost.removed(NodeIds.textOf(event.getMember().getUuid()));
-        wake.run();
-        context.upkeep().memberLeft();
+        String id = NodeIds.textOf(event.getMember().getUuid());
+        if (ClientMember.is(event.getMember())) {
+            context.directory().clientLeft(id);
+        } else {
+            lost.removed(id);
+            wake.run();
+            context.upkeep().memberLeft();
+        }
         partitions.forget(event.getMember().getUuid());
         hastenRepair(REPAIR_STEPS);
     }

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.exception.DifferentSettingsException.Diff
 import io.github.distributedsupervisor.internal.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.decisions.NodeState;
 import io.github.distributedsupervisor.internal.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.protocol.Announcement;
 import io.github.distributedsupervisor.internal.protocol.NodeReply;
 import io.github.distributedsupervisor.internal.protocol.NodeRequest;
@@ -43,6 +44,10 @@ public class NodeDirectory {
 
     private static final Logger LOG = LogText.logger(NodeDirectory.class);
 
+    public static final String NONE_FOR_CLIENT =
+            "this process is a client, and no node of its cluster is active. Look at the logs of the nodes, and compare their distributed-supervisor.name with that of this client";
+
+    private final boolean client;
     private final HazelcastInstance hazelcast;
     private final PartitionTable partitions;
     private final Transport transport;
@@ -77,6 +82,7 @@ public class NodeDirectory {
     public NodeDirectory(Parts parts, ClusterTime time) {
         this.time = time;
         this.hazelcast = parts.hazelcast();
+        this.client = ClientMember.is(hazelcast.getCluster().getLocalMember());
         this.partitions = new PartitionTable(hazelcast, time);
         this.transport = parts.transport();
         this.events = parts.events();
@@ -110,6 +116,9 @@ public class NodeDirectory {
 
     /** Why no children start now; null when enough nodes are together. */
     public @Nullable String shortage() {
+        if (client) {
+            return knowsActiveNode() ? null : NONE_FOR_CLIENT;
+        }
         return guard.shortage();
     }
 
@@ -166,6 +175,20 @@ public class NodeDirectory {
         return partitions.members().contains(id);
     }
 
+    /** Whether this process has the role of a client. */
+    public boolean isClient() {
+        return client;
+    }
+
+    public boolean isMemberOrClient(String id) {
+        return isMember(id) || partitions.clients().contains(id);
+    }
+
+    /** Whether another member takes part. */
+    public boolean knowsActiveNode() {
+        return known.others().stream().anyMatch(other -> other.state() != NodeState.ABSENT && isMember(other.node()));
+    }
+
     public NodeState state() {
         return known.state();
     }
@@ -185,9 +208,15 @@ public class NodeDirectory {
         return exchange();
     }
 
-    /** Announces this node to all members, and learns about them from their answers. */
+    /** Announces this node to all members, and learns about them from their answers. Waits for no client. */
     public CompletableFuture<@Nullable Void> exchange() {
-        return exchangeWith(otherMembers(), known.announce());
+        Announcement own = known.announce();
+        if (!client) {
+            partitions.clients().forEach(each -> {
+                var unused = transport.control(each, new MembershipRequest.Announce(own));
+            });
+        }
+        return exchangeWith(otherMembers(), own);
     }
 
     /**
@@ -305,7 +334,7 @@ public class NodeDirectory {
 
     /** Processes the announcement of another node. One that arrives late does not replace a newer one. */
     public void learn(Announcement announcement) {
-        if (announcement.node().equals(self())) {
+        if (announcement.node().equals(self()) || partitions.clients().contains(announcement.node())) {
             return;
         }
         if (announcement.time() > 0 && announcement.state() != NodeState.ABSENT) { // older standbys announce theirs
@@ -372,6 +401,10 @@ public class NodeDirectory {
         });
     }
 
+    void clientLeft(String id) {
+        events.tellOwn(listener -> listener.removed(id));
+    }
+
     private void gone(String node) {
         events.gone(node, state() == NodeState.READY);
     }
@@ -391,6 +424,9 @@ public class NodeDirectory {
         Set<String> silent = new HashSet<>();
         Set<String> members = new HashSet<>();
         for (Member member : hazelcast.getCluster().getMembers()) {
+            if (PartitionTable.isOtherClient(member)) {
+                continue;
+            }
             String id = NodeIds.textOf(member.getUuid());
             members.add(id);
             Announcement announcement = known.of(id);

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transport.NodeIds;
 import java.util.Collections;
@@ -29,12 +30,12 @@ public final class PartitionTable {
     private Set<String> lastMembers = Set.of();
     private volatile long changedAt;
 
-    private volatile Members members = new Members(Set.of(), Set.of());
+    private volatile Members members = new Members(Set.of(), Set.of(), Set.of());
     private volatile @Nullable Self self;
 
     private record Self(UUID id, String text) {}
 
-    private record Members(Set<Member> all, Set<String> ids) {}
+    private record Members(Set<Member> all, Set<String> ids, Set<String> clients) {}
 
     PartitionTable(HazelcastInstance hazelcast, Time time) {
         this.hazelcast = hazelcast;
@@ -65,16 +66,30 @@ public final class PartitionTable {
         return known.text();
     }
 
+    /** Leaves out other processes that are clients, so that nothing waits for them or reacts to their loss. */
     public Set<String> members() {
+        return current().ids();
+    }
+
+    Set<String> clients() {
+        return current().clients();
+    }
+
+    private Members current() {
         Set<Member> current = hazelcast.getCluster().getMembers();
         Members known = members;
         if (known.all() != current) { // Hazelcast returns the same set until the members change
             Set<String> ids = new TreeSet<>();
-            current.forEach(member -> ids.add(NodeIds.textOf(member.getUuid())));
-            known = new Members(current, Collections.unmodifiableSet(new LinkedHashSet<>(ids)));
+            Set<String> clients = new HashSet<>();
+            current.forEach(member -> (isOtherClient(member) ? clients : ids).add(NodeIds.textOf(member.getUuid())));
+            known = new Members(current, Collections.unmodifiableSet(new LinkedHashSet<>(ids)), Set.copyOf(clients));
             members = known;
         }
-        return known.ids();
+        return known;
+    }
+
+    static boolean isOtherClient(Member member) {
+        return !member.localMember() && ClientMember.is(member);
     }
 
     @Nullable

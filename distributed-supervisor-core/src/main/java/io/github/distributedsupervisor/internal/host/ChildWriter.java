@@ -523,10 +523,14 @@ final class ChildWriter {
         } else {
             RunningChild running = instance;
             if (giveUp() && running != null) {
-                LOG.warn(
-                        "another node has changed the record of child '{}', so the child stops here: {}",
-                        record.name(),
-                        current);
+                if (ChildRecord.same(current, expected) && services.records().outage() != null) {
+                    LOG.debug("child '{}' stops here without its last status in the database", record.name());
+                } else {
+                    LOG.warn(
+                            "another node has changed the record of child '{}', so the child stops here: {}",
+                            record.name(),
+                            current);
+                }
                 services.listener().replaced(running);
             }
             end.accept(outcome);

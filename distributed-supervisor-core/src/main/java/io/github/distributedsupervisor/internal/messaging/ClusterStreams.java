@@ -62,7 +62,7 @@ public final class ClusterStreams implements Streams.Nodes {
     @Override
     public boolean isMember(String node) {
         try {
-            return directory.isMember(node);
+            return directory.isMemberOrClient(node);
         } catch (HazelcastInstanceNotActiveException e) {
             return false;
         }

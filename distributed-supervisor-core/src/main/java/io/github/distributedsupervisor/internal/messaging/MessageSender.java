@@ -38,6 +38,15 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
+    /** @param node null in a set-up without durable messages, which is refused */
+    public static MessageSender of(@Nullable SendingNode node) {
+        if (node == null) {
+            throw new IllegalStateException("durable messages need distributed-supervisor.cluster.type=database and"
+                    + " distributed-supervisor.cluster.records=database");
+        }
+        return new MessageSender(node, Duration.ZERO);
+    }
+
     /** What all senders of a node share. {@code observing} is null without an observer. */
     public record Parts(
             NodeContext context,

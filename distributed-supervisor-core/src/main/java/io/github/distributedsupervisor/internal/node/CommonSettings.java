@@ -23,7 +23,7 @@ final class CommonSettings {
 
     private CommonSettings() {}
 
-    static Map<String, String> of(SupervisorAssembly.Plan plan) {
+    static Map<String, String> of(NodePlan plan) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("backup-count", Integer.toString(plan.settings().backupCount()));
         if (plan.store() instanceof ClusterDatabase) { // only then, because earlier versions would see a difference

@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.tls.TlsChecks;
 import org.slf4j.Logger;
@@ -37,7 +38,7 @@ final class HazelcastChecks {
                     "a supervisor needs a Hazelcast member, but '" + hazelcast.getName()
                             + "' is a client; create it with Hazelcast.newHazelcastInstance");
         }
-        if (lite) {
+        if (lite && !ClientMember.is(hazelcast.getCluster().getLocalMember())) {
             throw new UnfitHazelcastException(
                     Reason.LITE_MEMBER,
                     "a supervisor needs a data member, but '" + hazelcast.getName()

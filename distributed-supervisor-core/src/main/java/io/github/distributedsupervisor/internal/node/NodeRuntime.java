@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.client.LocalNode;
 import io.github.distributedsupervisor.internal.cluster.HazelcastEvents;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -42,6 +43,7 @@ final class NodeRuntime implements LocalNode {
     // join waits for the store, so that its children can be found right after the start of all nodes
     private static final long RESTORE_MILLIS = 10_000;
     private static final long TERMINATION_MILLIS = 1_000;
+
     private static final long LAST_SAVES_MILLIS = 5_000;
     private static final long LAST_CASTS_MILLIS = 2_000;
     private static final long STEP_MILLIS = 20;
@@ -66,6 +68,10 @@ final class NodeRuntime implements LocalNode {
     private final AtomicBoolean closed;
     private volatile @Nullable HazelcastEvents hazelcastEvents;
     private volatile boolean drained;
+
+    /** A client joins before each call, but compares its settings only until they are found to fit. */
+    private volatile boolean hasSameSettings;
+
     /** The drain that has begun while the application still served requests. Guarded by this object. */
     private @Nullable CompletableFuture<Boolean> earlyDrain;
     /** The nodes that were ready when that was tried. Guarded by this object. */
@@ -91,6 +97,20 @@ final class NodeRuntime implements LocalNode {
         await(node.announce(), JOIN_MILLIS);
     }
 
+    /** A client has no reconcile loop, and the nodes announce their changes to it. So it only forgets those that are gone. */
+    void sweepAsClient(Runnable atEachSweep) {
+        hazelcastEvents = new HazelcastEvents(
+                context, node.lost(), () -> {}); // it can become the master, which repairs partitions
+        long period = settings.sweepInterval().toMillis();
+        context.threads().timer().on(changes).repeat(period, period, () -> {
+            if (context.leases().memberRuns()) {
+                directory.prune();
+                directory.electorate();
+                atEachSweep.run();
+            }
+        });
+    }
+
     @Override
     public boolean hasJoined() {
         return joined.get();
@@ -101,6 +121,10 @@ final class NodeRuntime implements LocalNode {
     public void join() {
         if (closed.get()) {
             throw new IllegalStateException("the supervisor is closed");
+        }
+        if (directory.isClient()) {
+            awaitNodes();
+            return;
         }
         directory.requireSameSettings();
         if (joined.compareAndSet(false, true)) {
@@ -123,6 +147,22 @@ final class NodeRuntime implements LocalNode {
                         Objects.requireNonNullElse(directory.shortage(), "no other node has confirmed it"));
             }
             await(node.restored().first(), RESTORE_MILLIS);
+        }
+    }
+
+    /** Only the announcement of a node tells a client where the valid records are. */
+    private void awaitNodes() {
+        if (!directory.knowsActiveNode()) {
+            var unused = directory.exchange();
+            awaitWhile(
+                    () -> !directory.knowsActiveNode(), settings.callTimeout().toMillis());
+            if (!directory.knowsActiveNode()) {
+                throw new NodeUnavailableException(NodeDirectory.NONE_FOR_CLIENT);
+            }
+        }
+        if (!hasSameSettings) {
+            directory.requireSameSettings();
+            hasSameSettings = true;
         }
     }
 
@@ -180,7 +220,7 @@ final class NodeRuntime implements LocalNode {
                     .whenCompleteAsync(
                             (empty, failure) -> {
                                 node.declarations().end();
-                                if (hasLeft()) {
+                                if (onlySends()) {
                                     node.keeper().policy.retire(false);
                                 }
                             },
@@ -188,10 +228,9 @@ final class NodeRuntime implements LocalNode {
         }
     }
 
-    /** Whether this node has handed off its children for good, and only sends messages. */
     @Override
-    public boolean hasLeft() {
-        return drained && directory.state() == NodeState.ABSENT;
+    public boolean onlySends() {
+        return directory.isClient() || (drained && directory.state() == NodeState.ABSENT);
     }
 
     /** Moves all children and partitions to other nodes. Returns whether all children left in time. */
@@ -290,6 +329,9 @@ final class NodeRuntime implements LocalNode {
     }
 
     private boolean leave(Duration timeout, boolean withPartitions, String reason) {
+        if (joined.get()) {
+            context.threads().timer().after(STEP_MILLIS, this::leaveDespiteOutage);
+        }
         CompletableFuture<Boolean> early = earlyDrain;
         if (early != null) {
             earlyDrain = null;
@@ -303,6 +345,14 @@ final class NodeRuntime implements LocalNode {
             return host.count() == 0;
         }
         return handOffChildren(timeout, reason, () -> node.drain().run(timeout, withPartitions));
+    }
+
+    /** Without the database, the children whose changes it has are left to a failover. */
+    private void leaveDespiteOutage() {
+        context.upkeep().giveUpStatusWrites();
+        if (!closed.get() && (host.count() > 0 || context.upkeep().storeReport().unsaved() > 0)) {
+            context.threads().timer().after(STEP_MILLIS, this::leaveDespiteOutage);
+        }
     }
 
     private boolean handOffChildren(Duration timeout, String reason, Supplier<CompletableFuture<Boolean>> drain) {
@@ -377,8 +427,11 @@ final class NodeRuntime implements LocalNode {
         }
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(
-                () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), LAST_CASTS_MILLIS);
-        await(node.keeper().policy.retire(true), settings.lease().toMillis());
+                () -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(),
+                directory.isClient() ? settings.drainTimeout().toMillis() : LAST_CASTS_MILLIS);
+        await(
+                node.keeper().policy.retire(true),
+                context.saves().outage() == null ? settings.lease().toMillis() : 0);
         closed.set(true);
         HazelcastEvents listening = hazelcastEvents;
         if (listening != null) {

@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.NodeMonitoring;
@@ -56,6 +55,7 @@ import io.github.distributedsupervisor.internal.database.GroupGuard;
 import io.github.distributedsupervisor.internal.database.GroupSetup;
 import io.github.distributedsupervisor.internal.declarations.DeclarationWatch;
 import io.github.distributedsupervisor.internal.declarations.SameArguments;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.group.GroupRules;
 import io.github.distributedsupervisor.internal.group.ListChanges;
 import io.github.distributedsupervisor.internal.group.LockFiles;
@@ -93,7 +93,6 @@ import io.github.distributedsupervisor.internal.records.rows.RowRecords;
 import io.github.distributedsupervisor.internal.records.rows.RowRules;
 import io.github.distributedsupervisor.internal.store.ClusterDatabase;
 import io.github.distributedsupervisor.internal.store.Refusing;
-import io.github.distributedsupervisor.internal.store.StoreClock;
 import io.github.distributedsupervisor.internal.store.StoreSetup;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
@@ -111,7 +110,6 @@ import io.github.distributedsupervisor.internal.transport.MapOperations;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.ChildStore;
 import io.github.distributedsupervisor.spi.MessageCodec;
-import io.github.distributedsupervisor.spi.MessageObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +123,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -147,59 +144,36 @@ public final class SupervisorAssembly {
 
     /** What the test kit gives a builder in the place of Hazelcast. */
     public interface Replacement {
-        DistributedSupervisor assemble(Plan plan);
-    }
-
-    /** What the user has configured with the builder. */
-    public record Plan(
-            HazelcastInstance hazelcast,
-            String name,
-            @Nullable String nodeName,
-            Map<String, ChildFactory> factories,
-            Map<String, ChildSpec> onDemand,
-            List<SupervisorListener> listeners,
-            NodeMonitoring nodeMonitoring,
-            @Nullable MessageObserver observer,
-            MessageCodec codec,
-            ClassLoader classLoader,
-            @Nullable ChildStore store,
-            Settings settings,
-            CallRules calls,
-            @Nullable Supplier<Optional<String>> bottleneck) {
-
-        public Plan {
-            factories = Map.copyOf(factories);
-            onDemand = Map.copyOf(onDemand);
-            listeners = List.copyOf(listeners);
-        }
+        DistributedSupervisor assemble(NodePlan plan);
     }
 
     /**
      * Creates a supervisor that can communicate with other nodes but has not
      * {@linkplain DistributedSupervisor#join joined}.
      */
-    public static DistributedSupervisor assemble(Plan plan) {
-        HazelcastInstance hazelcast = plan.hazelcast();
-        if (hazelcast instanceof Replacement ofTest) {
+    public static DistributedSupervisor assemble(NodePlan plan) {
+        if (plan.hazelcast() instanceof Replacement ofTest) {
             return ofTest.assemble(plan);
         }
+        return plan.hazelcast() instanceof ClientMember member
+                ? new ClientSupervisor(plan, member, SupervisorAssembly::assembleOnMember)
+                : assembleOnMember(plan);
+    }
+
+    private static DefaultSupervisor assembleOnMember(NodePlan plan) {
+        HazelcastInstance hazelcast = plan.hazelcast();
         String name = plan.name();
         MessageCodec codec = plan.codec();
         Settings settings = plan.settings();
         SizeLimits limits = settings.sizeLimits();
         HazelcastChecks.check(hazelcast);
         // created before the threads, because it can throw an exception
-        if (codec instanceof DefaultCodec own) { // for the arguments of templates, until there are listeners
-            own.follow(ValueRules.standalone(settings.behaviour().strictValues()));
-        }
-        ChildTypes types =
-                new ChildTypes(plan.factories(), plan.onDemand(), codec, limits, settings.restartIntensity());
+        ChildTypes types = plan.types();
         NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
         String node = identity.nameOf(hazelcast.getCluster().getLocalMember());
         ChildWatch watch =
                 hazelcast.getUserContext().get(ChildWatch.KEY) instanceof ChildWatch set ? set : ChildWatch.NONE;
-        long correction = plan.store() == null ? 0 : StoreClock.correctionMillis(plan.store(), watch.clock(), node);
-        ClusterTime time = new ClusterTime(watch.clock(), correction);
+        ClusterTime time = plan.time(watch.clock(), node);
         ThreadPools threads =
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
 
@@ -266,7 +240,7 @@ public final class SupervisorAssembly {
 
         // the children of this node
         CallRules calls = plan.calls().inCluster(directory::useFormat8);
-        Observing observing = plan.observer() == null ? null : new Observing(name, plan.observer());
+        Observing observing = plan.observing();
         SharedSpace space = new SharedSpace(settings.messageMemory());
         Streams streams = new Streams(new Streams.Parts(
                 new ClusterStreams(directory, transport, threads.timer()),
@@ -307,9 +281,9 @@ public final class SupervisorAssembly {
                 records,
                 host,
                 types,
-                // a node that has left needs no lease to ask the coordinators
-                () -> guard.isCutOff() && !runtime.get().hasLeft(),
-                () -> runtime.get().hasLeft() ? CompletableFuture.completedFuture(null) : host.confirmation(),
+                // a client, or a node that has left, needs no lease to ask the coordinators
+                () -> guard.isCutOff() && !runtime.get().onlySends(),
+                () -> runtime.get().onlySends() ? CompletableFuture.completedFuture(null) : host.confirmation(),
                 (child, creates) -> supervisor.get().wake(child, creates),
                 threads.timer());
         channels.set(new Channels(
@@ -337,8 +311,7 @@ public final class SupervisorAssembly {
                 calls,
                 causes,
                 settings.behaviour().expireCasts());
-        MessageSender.Parts messages = Optional.ofNullable(
-                        plan.store() instanceof ClusterDatabase database ? database.messages() : null)
+        MessageSender.Parts messages = plan.messages()
                 .map(table -> new MessageSender.Parts(
                         context,
                         types,
@@ -397,6 +370,9 @@ public final class SupervisorAssembly {
         transport.attach(new HazelcastTransport.ThroughStreams(streams, parts.requests()));
         runtime.get().attach();
         channels.get().start();
+        if (directory.isClient()) {
+            runtime.get().sweepAsClient(messenger.droppedCasts::summarize);
+        }
         if (plan.bottleneck() != null || plan.store() != null) {
             bottlenecks.watch(() -> bottleneck(plan, context), threads.ownThread("bottleneck"));
         }
@@ -547,7 +523,7 @@ public final class SupervisorAssembly {
     private record Ownership(Authority guard, Records records) {}
 
     private static Ownership ownership(
-            Plan plan, Registry map, Threads threads, ClusterTime time, EventDispatcher events, RowNode node) {
+            NodePlan plan, Registry map, Threads threads, ClusterTime time, EventDispatcher events, RowNode node) {
         Settings settings = plan.settings();
         Lease lease = new Lease(settings.lease(), time.clock(), plan.hazelcast().getLifecycleService()::isRunning);
         Function<ChildStore, StoreSetup> setupOf = store -> new StoreSetup(
@@ -608,7 +584,7 @@ public final class SupervisorAssembly {
         };
     }
 
-    private static Set<String> typesWhere(Plan plan, Predicate<ChildFactory> wanted) {
+    private static Set<String> typesWhere(NodePlan plan, Predicate<ChildFactory> wanted) {
         return plan.factories().entrySet().stream()
                 .filter(each -> wanted.test(each.getValue()))
                 .map(Map.Entry::getKey)
@@ -640,7 +616,7 @@ public final class SupervisorAssembly {
 
     /** Creates the recorder. Null when the history is switched off or fails: the supervisor also works without it. */
     private static @Nullable FlightRecorder recorder(
-            Plan plan, String node, ClusterTime time, ThreadPools threads, BackLinks links) {
+            NodePlan plan, String node, ClusterTime time, ThreadPools threads, BackLinks links) {
         Settings settings = plan.settings();
         if (settings.historySize() == 0) {
             return null;
@@ -656,7 +632,7 @@ public final class SupervisorAssembly {
     }
 
     /** The store comes first, because what waits for it soon exhausts pools and threads too. */
-    private static Optional<String> bottleneck(Plan plan, NodeContext context) {
+    private static Optional<String> bottleneck(NodePlan plan, NodeContext context) {
         return Optional.ofNullable(context.saves().outage())
                 .map(cause -> "the database does not answer: " + cause)
                 .or(() -> plan.store() instanceof Refusing store ? store.refusal() : Optional.empty())

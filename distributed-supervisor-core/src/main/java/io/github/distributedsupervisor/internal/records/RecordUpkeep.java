@@ -36,6 +36,9 @@ public interface RecordUpkeep {
     /** Warns if the records fill the heap. Blocks. */
     default void checkHeap() {}
 
+    /** While the database is down, gives up the writes that change only the status of a child. For a node that leaves. */
+    default void giveUpStatusWrites() {}
+
     /** Whether the store has all changes. */
     NodeReport.Store storeReport();
 

@@ -46,6 +46,9 @@ public final class StoreWrites {
     private static final int MOST_DOUBLINGS = 4;
     private static final long BEHIND_MILLIS = 3_000;
 
+    /** A node that leaves waits for the end of a shorter outage, because released children start again sooner. */
+    private static final long SHORT_OUTAGE_MILLIS = 2_000;
+
     private final ChildStore store;
     private final String node;
     private final Time time;
@@ -103,12 +106,17 @@ public final class StoreWrites {
 
     /** Saves a record now or, if the store does not answer, later. An older record never replaces a newer one. */
     public CompletableFuture<WriteResult> save(ChildRecord record, Wait wait) {
+        return save(record, wait, false);
+    }
+
+    /** @param onlyStatus whether {@link #giveUpStatuses} may drop this change */
+    public CompletableFuture<WriteResult> save(ChildRecord record, Wait wait, boolean onlyStatus) {
         Waiter waiter = new Waiter(record.name(), record.incarnation(), wait, new CompletableFuture<>());
         synchronized (unsaved) { // so that an outage which begins now finds the waiter
             if (wait == Wait.NOT_AT_ALL || (wait == Wait.BRIEFLY && isUnavailable())) {
                 waiter.result().complete(WriteResult.UNKNOWN);
             }
-            unsaved.add(record, waiter);
+            unsaved.add(record, waiter, onlyStatus);
         }
         saveReady();
         if (wait == Wait.BRIEFLY) {
@@ -171,6 +179,14 @@ public final class StoreWrites {
         dropped = !listed;
         losses.forgetRows();
         answer(unsaved.dropAll(), WriteResult.REFUSED, new IllegalStateException(BatchStore.NOT_LISTED));
+    }
+
+    /** During an outage, gives up the records of which the store lacks only the status. */
+    public void giveUpStatuses() {
+        StoreProbe.Outage outage = probe.outage();
+        if (outage != null && time.millis() - outage.sinceMillis() >= SHORT_OUTAGE_MILLIS) {
+            answer(unsaved.dropStatuses(), WriteResult.UNKNOWN, outage.cause());
+        }
     }
 
     private void saveReady() {

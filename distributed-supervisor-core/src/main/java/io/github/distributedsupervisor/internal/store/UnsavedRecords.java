@@ -67,6 +67,10 @@ final class UnsavedRecords {
 
         long problemNumber;
         boolean waitsForRetry;
+
+        /** Whether any of its unsaved changes is more than a new status. */
+        boolean hasData;
+
         /** Whether a call with it has failed, so that it must not take others with it. */
         boolean alone;
 
@@ -129,7 +133,7 @@ final class UnsavedRecords {
     }
 
     /** An older record never replaces a newer one. */
-    synchronized void add(ChildRecord record, Waiter waiter) {
+    synchronized void add(ChildRecord record, Waiter waiter, boolean onlyStatus) {
         Unsaved entry = unsaved.get(record.name());
         if (entry == null) {
             entry = new Unsaved(record.name(), record);
@@ -143,6 +147,7 @@ final class UnsavedRecords {
             entry.waitsForRetry = false;
             ready.add(entry);
         }
+        entry.hasData |= !onlyStatus;
         entry.waiters.add(waiter);
         entry.waiters.removeIf(each -> each.result().isDone());
     }
@@ -182,6 +187,19 @@ final class UnsavedRecords {
         unsaved.clear();
         ready.clear();
         postponed.clear();
+        return waiters;
+    }
+
+    /** Gives up the ready records without new data, and returns those who waited. */
+    synchronized List<Waiter> dropStatuses() {
+        List<Waiter> waiters = new ArrayList<>();
+        for (Unsaved entry : ready) {
+            if (!entry.hasData) {
+                unsaved.remove(entry.name);
+                waiters.addAll(entry.waiters);
+            }
+        }
+        ready.removeIf(entry -> !entry.hasData);
         return waiters;
     }
 

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +22,9 @@ final class Supervisors {
     }
 
     static Supervisors of(ListableBeanFactory beanFactory) {
-        if (beanFactory.getBeanNamesForType(SupervisorOfTest.class).length > 0) {
+        boolean client = beanFactory.getBeanProvider(SupervisorProperties.class).stream()
+                .anyMatch(each -> each.role() == ProcessRole.CLIENT);
+        if (client || beanFactory.getBeanNamesForType(SupervisorOfTest.class).length > 0) {
             return new Supervisors(List.of()); // there is no node to report on
         }
         List<DistributedSupervisor> all = new ArrayList<>();

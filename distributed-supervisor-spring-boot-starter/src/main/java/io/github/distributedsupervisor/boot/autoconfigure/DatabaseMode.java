@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.InitializeSchema;
@@ -57,8 +58,11 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
         this.properties = properties;
         this.environment = environment;
         this.tables = new Tables(properties.store().table());
-        this.discovery =
-                new DatabaseDiscovery(name -> new MemberTable(database.statements(), tables, clusterName(), name));
+        this.discovery = new DatabaseDiscovery(this::members);
+    }
+
+    MemberTable members(String hazelcastName) {
+        return new MemberTable(database.statements(), tables, clusterName(), hazelcastName, properties.role());
     }
 
     /** Returns the settings of the store. H2 is for development, so there the implied settings create the tables. */
@@ -131,6 +135,11 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     /** Returns the stores of the supervisors. Their key is {@code cluster.name}, whatever Hazelcast's name is. */
     ChildStores stores(TransactionalMethods methods) {
         RecordPlace place = records();
+        if (properties.role() == ProcessRole.CLIENT && place == RecordPlace.MEMORY) {
+            throw new InvalidSupervisorSetupException(
+                    ProcessRole.IS_CLIENT + ", but this cluster keeps its records in memory.",
+                    "Set distributed-supervisor.cluster.records=database on the nodes first, and then on this client.");
+        }
         Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
         TablePlace ofTables = new TablePlace(database.statements(), tables);
         return (hazelcastName, supervisor) -> {

@@ -22,7 +22,7 @@ final class IgnoredProperties implements BindHandler {
     private static final ConfigurationPropertyName CLUSTER = PropertyNames.ROOT.append("cluster");
     private static final ConfigurationPropertyName FURTHER = PropertyNames.ROOT.append("supervisors");
     private static final Set<String> ONLY_OF_FIRST =
-            Set.of("cluster", "console", "enabled", "endpoint", "name", "store", "supervisors", "web");
+            Set.of("cluster", "console", "enabled", "endpoint", "name", "role", "store", "supervisors", "web");
 
     /** The database mode reads them also with the application's own Hazelcast configuration. */
     private static final Set<String> OF_DATABASE_MODE = Set.of("name", "records", "outagetolerance", "lockdirectory");

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.EmptyValues;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.OutageTolerance;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
@@ -52,6 +53,25 @@ final class ModeSettings {
                                 + " database does not decide which nodes run children.",
                         "Set distributed-supervisor.cluster.type=database, or remove " + PREFIX + name + ".");
             }
+        }
+    }
+
+    /** Comes before any member starts, because that member would get partitions. */
+    static void checkRole(Environment environment, boolean ownMember) {
+        if (!new ModeSettings(environment).isSet("role")) {
+            return;
+        }
+        SupervisorProperties properties = SupervisorProperties.bind(environment, BindHandler.DEFAULT);
+        if (properties.role() == ProcessRole.CLIENT && properties.cluster().type() != ClusterType.DATABASE) {
+            throw new InvalidSupervisorSetupException(
+                    ProcessRole.IS_CLIENT + ", but distributed-supervisor.cluster.type is not 'database'.",
+                    "Set distributed-supervisor.cluster.type=database in all processes. Without a database, list the nodes that may run children in distributed-supervisor.nodes instead.");
+        }
+        if (properties.role() == ProcessRole.CLIENT && !ownMember) {
+            throw new InvalidSupervisorSetupException(
+                    ProcessRole.IS_CLIENT
+                            + ", but the application configures Hazelcast itself, so its member would own partitions.",
+                    "Replace that configuration with a HazelcastConfigCustomizer bean, or remove distributed-supervisor.role.");
         }
     }
 

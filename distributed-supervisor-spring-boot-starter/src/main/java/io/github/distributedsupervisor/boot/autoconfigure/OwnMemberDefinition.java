@@ -2,8 +2,10 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.internal.discovery.JoiningClient;
 import io.github.distributedsupervisor.boot.internal.member.OwnMember;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -11,6 +13,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Lets {@link OwnMember} create the member that Spring Boot would create from the starter's configuration. The
@@ -47,6 +50,14 @@ final class OwnMemberDefinition implements BeanDefinitionRegistryPostProcessor {
         DatabaseMode mode = context.getBeanProvider(DatabaseMode.class).getIfAvailable();
         if (mode == null || properties.cluster().type() != ClusterType.DATABASE || TrainingRun.isActive()) {
             return member.create(config);
+        }
+        if (properties.role() == ProcessRole.CLIENT) {
+            return new JoiningClient(
+                            config,
+                            () -> mode.members(config.getClusterName()),
+                            () -> mode.join(config, () -> member.create(config)),
+                            ((ConfigurableApplicationContext) context)::close)
+                    .asHazelcast();
         }
         // The stores wait for migrations, such as those of Flyway. With this property they also wait for JPA, which
         // waits for the member.

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.time.Duration;
 import java.util.Collection;
@@ -37,6 +38,7 @@ final class PausedNode implements ApplicationListener<ApplicationContextEvent> {
     private static final Set<PausedNode> WATCHED = ConcurrentHashMap.newKeySet();
 
     private final ApplicationContext context;
+    private final ProcessRole role;
 
     // guarded by this object
     private final Set<DistributedSupervisor> drained = new HashSet<>();
@@ -44,13 +46,14 @@ final class PausedNode implements ApplicationListener<ApplicationContextEvent> {
     private boolean paused;
     private @Nullable ScheduledExecutorService timer;
 
-    PausedNode(ApplicationContext context) {
+    PausedNode(ApplicationContext context, ProcessRole role) {
+        this.role = role;
         this.context = context;
     }
 
     @Override
     public void onApplicationEvent(ApplicationContextEvent event) {
-        if (event.getApplicationContext() != context) {
+        if (event.getApplicationContext() != context || role == ProcessRole.CLIENT) {
             return;
         }
         note(event);

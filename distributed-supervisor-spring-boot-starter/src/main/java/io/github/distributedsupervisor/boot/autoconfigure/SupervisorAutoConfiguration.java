@@ -59,8 +59,8 @@ class SupervisorAutoConfiguration {
     }
 
     @Bean
-    PausedNode supervisorPausedNode(ApplicationContext context) {
-        return new PausedNode(context);
+    PausedNode supervisorPausedNode(ApplicationContext context, SupervisorProperties properties) {
+        return new PausedNode(context, properties.role());
     }
 
     static final class CanRun extends AnyNestedCondition {

@@ -13,12 +13,14 @@ import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.settings.RecordPlace;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.StoreType;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.once.OncePerClusterBeans;
+import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.RowsOfTest;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
@@ -91,7 +93,7 @@ class SupervisorFactory {
         ImplausibleValues.warn(environment);
         DistributedSupervisor supervisor = create(first.name(), first);
         beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(each -> each.publishTo(supervisor));
-        if (ofTest == null) {
+        if (ofTest == null && !isClient()) {
             HazelcastMember.tellIfAlone(beanFactory.getBean(HazelcastInstance.class));
         }
         return supervisor;
@@ -100,6 +102,10 @@ class SupervisorFactory {
     /** Called for each bean that {@link FurtherSupervisors} has registered. */
     DistributedSupervisor createFurther(String name) {
         return create(name, FurtherSupervisors.propertiesOf(name, environment));
+    }
+
+    private boolean isClient() {
+        return ofTest == null && first.role() == ProcessRole.CLIENT;
     }
 
     private HazelcastInstance onlyHazelcast() {
@@ -119,8 +125,10 @@ class SupervisorFactory {
             return build(ofTest.builder(properties.messages().policies()), name, properties, () -> null);
         }
         ChildStores stores = stores(); // first, so that a node whose database is down does not join the cluster
-        HazelcastInstance hazelcast = HazelcastMember.require(onlyHazelcast());
-        ClusterTls.requireInstalled(first.cluster(), hazelcast);
+        HazelcastInstance hazelcast = onlyHazelcast();
+        if (!(hazelcast instanceof ClientMember)) {
+            ClusterTls.requireInstalled(first.cluster(), HazelcastMember.require(hazelcast));
+        }
         return build(
                 DistributedSupervisor.builder(hazelcast),
                 name,
@@ -239,7 +247,7 @@ class SupervisorFactory {
             running.forEach(each -> each.declaredChildren().declare());
             return List.of(); // each test starts its own children
         }
-        if (first.cluster().type() == ClusterType.DATABASE) {
+        if (first.cluster().type() == ClusterType.DATABASE && !isClient()) {
             running.forEach(each -> ModeSettings.requireDatabaseMode(each.supervisor()));
             // a mock in the tests of an application has no name
             running.forEach(
@@ -262,6 +270,12 @@ class SupervisorFactory {
      * start.
      */
     void logStartedSupervisors() {
+        if (isClient()) {
+            LOGGER.info(
+                    "This process is a client of the cluster '{}': it runs no child, job or listener, and joins at its first call",
+                    first.cluster().name());
+            return;
+        }
         HazelcastInstance hazelcast =
                 beanFactory.getBeanProvider(HazelcastInstance.class).getIfUnique();
         if (hazelcast == null) {
@@ -313,6 +327,9 @@ class SupervisorFactory {
     }
 
     private ChildDeclarations declarations(String bean) {
+        if (isClient()) {
+            return new ChildDeclarations(ChildTypes.find(beanFactory));
+        }
         var specs = beans.specs(bean);
         SpecPlaceholders.check(
                 specs, environment, Defaults.parse(propertiesOf(bean).defaults()));

@@ -64,6 +64,9 @@ class SupervisorHazelcastAutoConfiguration {
             }
             ImpliedSettings.addTo(environment);
             ModeSettings.check(environment);
+            if (beanFactory.getBeanNamesForType(SupervisorOfTest.class, false, false).length == 0) {
+                ModeSettings.checkRole(environment, beanFactory.containsBeanDefinition(OWN_CONFIG));
+            }
         };
     }
 

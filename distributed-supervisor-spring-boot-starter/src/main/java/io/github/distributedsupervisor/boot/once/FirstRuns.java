@@ -17,13 +17,13 @@ final class FirstRuns {
 
     private final Map<String, FirstRun> byName = new TreeMap<>();
 
-    /** Returns whether anything has changed. A run without a delay is not kept, because it is due at once. */
-    boolean planned(String name, Instant due, Duration delay) {
+    /** A run without a delay is not kept, because it is due at once. */
+    void planned(String name, Instant due, Duration delay) {
         if (delay.isZero()) {
-            return byName.remove(name) != null;
+            byName.remove(name);
+        } else {
+            byName.put(name, new FirstRun(due, delay));
         }
-        byName.put(name, new FirstRun(due, delay));
-        return true;
     }
 
     /** Whether the planned time is still that of the first run, and was calculated with another delay. */

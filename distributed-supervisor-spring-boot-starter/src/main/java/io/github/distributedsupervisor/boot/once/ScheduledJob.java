@@ -83,9 +83,8 @@ class ScheduledJob implements Child, Stateful<String> {
                     || firstRuns.isOutdated(name, due, schedule.initialDelay())) {
                 Instant first = nextOf(schedule, PastRun.none(now));
                 context().remind(name, first);
-                if (firstRuns.planned(name, first, schedule.initialDelay())) {
-                    context().checkpoint();
-                }
+                firstRuns.planned(name, first, schedule.initialDelay());
+                context().checkpoint(); // also an empty state, so that a stop has nothing left to save
             }
         });
     }

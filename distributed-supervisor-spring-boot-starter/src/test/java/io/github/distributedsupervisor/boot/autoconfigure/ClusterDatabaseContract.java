@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
@@ -246,12 +247,12 @@ abstract class ClusterDatabaseContract extends RowTableContract {
         runner().run(context -> {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
-            MemberTable me = new MemberTable(statements, tables, cluster, "new");
-            MemberTable older = new MemberTable(statements, tables, cluster, "new");
-            MemberTable younger = new MemberTable(statements, tables, cluster, "new");
+            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
+            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
             older.announce("older:1");
             younger.announce("younger:1");
-            new MemberTable(statements, tables, cluster, "old").announce("other:1");
+            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Passes connections on to the database of a test, and breaks them when told to. New connections always work. */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
 
     private final String url;
     private final URI database;
@@ -27,13 +27,13 @@ final class Relay implements AutoCloseable {
     private final AtomicInteger roundTrips = new AtomicInteger();
 
     /** @param url a JDBC URL with a host and a port */
-    Relay(String url) throws IOException {
+    public Relay(String url) throws IOException {
         this.url = url;
         this.database = URI.create(url.substring("jdbc:".length()));
         threads.execute(this::accept);
     }
 
-    String url() {
+    public String url() {
         return url.replace(database.getAuthority(), "127.0.0.1:" + server.getLocalPort());
     }
 

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringApplication;
@@ -28,6 +29,8 @@ class Shop {
         void mail();
 
         void ship();
+
+        void touch();
 
         String append(@RequestKey String key);
     }
@@ -67,6 +70,11 @@ class Shop {
         public String append(String key) {
             setState(state() + key);
             return state();
+        }
+
+        @Override
+        public void touch() {
+            setState(UUID.randomUUID().toString());
         }
 
         @Override

@@ -192,6 +192,14 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     }
 
     @Override
+    public CompletableFuture<Boolean> whenFinal(
+            ChildRecord tombstone, Supplier<CompletableFuture<@Nullable Void>> leaseRound) {
+        return stage == Stage.READS_ROWS
+                ? rows.isInRow(tombstone)
+                : forChanges().whenFinal(tombstone, leaseRound);
+    }
+
+    @Override
     public void saveState(ChildRecord record, byte[] state, long now) {
         forChanges().saveState(record, state, now);
     }
@@ -209,6 +217,11 @@ public final class SwitchedRecords extends RecordsInMap implements GroupRecords,
     @Override
     public @Nullable String outage() {
         return forChanges().outage();
+    }
+
+    @Override
+    public void giveUpStatusWrites() {
+        forChanges().giveUpStatusWrites();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.store.StoreWrites;
 import io.github.distributedsupervisor.internal.store.Wait;
 import io.github.distributedsupervisor.internal.support.Timer;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes the changes of this node's children: in their rows, and in the map if others need them or the database is down. Any thread. */
@@ -24,7 +25,7 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
             return CompletableFuture.completedFuture(Outcome.of(true, before).stored(true));
         }
         ChildRecord next = unchanged ? before : Registry.resultOf(before, update);
-        return writes.save(next, waitFor(before, next))
+        return writes.save(next, waitFor(before, next), changesOnlyStatus(before, next))
                 .thenComposeAsync(
                         result -> switch (result) {
                             case SAVED -> afterSave(before, next);
@@ -38,6 +39,16 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
                                         : withoutRow(before, next);
                         },
                         Runnable::run);
+    }
+
+    /** Whether a failover from the earlier row would continue the child with the same data. */
+    private static boolean changesOnlyStatus(ChildRecord before, ChildRecord next) {
+        return before.established()
+                && next.live()
+                && next.phase() != Phase.STOPPING
+                && next.phase() != Phase.QUARANTINED
+                && next.spec().equals(before.spec())
+                && Arrays.equals(before.state(), next.state());
     }
 
     /**

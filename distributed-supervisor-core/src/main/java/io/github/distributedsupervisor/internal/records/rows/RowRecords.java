@@ -216,6 +216,13 @@ public class RowRecords extends RecordsInMap {
         return sleeping;
     }
 
+    /** For a process that is not listed, and so cannot confirm a record by saving it. */
+    public CompletableFuture<Boolean> isInRow(ChildRecord record) {
+        return parts.rows()
+                .read(record.name())
+                .thenApplyAsync(row -> ChildRecord.same(row.orElse(null), record), Runnable::run);
+    }
+
     // ---- changes of hosts
 
     @Override
@@ -392,6 +399,11 @@ public class RowRecords extends RecordsInMap {
     @Override
     public boolean evictsEntries() {
         return true;
+    }
+
+    @Override
+    public void giveUpStatusWrites() {
+        writes.giveUpStatuses();
     }
 
     @Override

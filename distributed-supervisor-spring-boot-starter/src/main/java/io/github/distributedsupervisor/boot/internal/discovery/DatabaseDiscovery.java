@@ -41,8 +41,7 @@ public final class DatabaseDiscovery implements AutoCloseable {
 
     private final Function<String, MemberTable> tables;
     private volatile @Nullable Presence presence;
-    /** While this is set, a member that finds no cluster founds its own instead of ending. */
-    private volatile boolean hideOthers;
+    private volatile Presence.Search search = Presence.Search.NODES;
 
     /** Takes a function that opens the table for the name of a Hazelcast cluster. */
     public DatabaseDiscovery(Function<String, MemberTable> tables) {
@@ -72,12 +71,12 @@ public final class DatabaseDiscovery implements AutoCloseable {
         config.addListenerConfig(new ListenerConfig(new Merges()));
         join.getDiscoveryConfig().setDiscoveryServiceProvider(settings -> {
             Address address = settings.getDiscoveryNode().getPrivateAddress();
-            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> hideOthers);
+            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> search);
             presence = made;
             return made;
         });
         try {
-            return member.get();
+            return start(member, Presence.Search.NODES);
         } catch (IllegalStateException e) {
             Presence failed = presence;
             List<Address> others = failed == null ? List.of() : failed.others();
@@ -91,11 +90,15 @@ public final class DatabaseDiscovery implements AutoCloseable {
                     others);
         }
         close();
-        hideOthers = true;
+        return start(member, Presence.Search.NOBODY);
+    }
+
+    private HazelcastInstance start(Supplier<HazelcastInstance> member, Presence.Search atStart) {
+        search = atStart;
         try {
             return member.get();
         } finally {
-            hideOthers = false;
+            search = Presence.Search.ALL;
         }
     }
 
@@ -138,8 +141,8 @@ public final class DatabaseDiscovery implements AutoCloseable {
         @Override
         public void stateChanged(LifecycleEvent event) {
             switch (event.getState()) {
-                case MERGING -> hideOthers = true;
-                case MERGED, MERGE_FAILED -> hideOthers = false;
+                case MERGING -> search = Presence.Search.NOBODY;
+                case MERGED, MERGE_FAILED -> search = Presence.Search.ALL;
                 default -> {}
             }
         }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
@@ -29,22 +30,34 @@ final class Presence implements DiscoveryService {
     private static final long READ_AT_START_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int ATTEMPTS_AT_START = 3;
 
+    /** Whose addresses Hazelcast gets. */
+    enum Search {
+        /** A member that finds no cluster founds its own instead of ending. */
+        NOBODY,
+        /** A start neither waits for a client, nor joins a cluster of clients. */
+        NODES,
+        /** Only the master of a cluster answers the search for the other side of a partition, and a client can be the master. */
+        ALL
+    }
+
     private final MemberTable table;
     private final String address;
-    private final BooleanSupplier hideOthers;
+    private final Supplier<Search> search;
     private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
 
     private volatile List<DiscoveryNode> others = List.of();
+    private volatile List<DiscoveryNode> withClients = List.of();
     private volatile boolean ended;
     private boolean announced;
     private boolean failing;
     private final LiveMembers members = new LiveMembers();
+    private final LiveMembers clients = new LiveMembers();
     private volatile List<String> running = List.of();
 
-    Presence(MemberTable table, Address address, BooleanSupplier hideOthers) {
+    Presence(MemberTable table, Address address, Supplier<Search> search) {
         this.table = table;
         this.address = address.getHost() + ":" + address.getPort();
-        this.hideOthers = hideOthers;
+        this.search = search;
         thread.setDaemon(true);
     }
 
@@ -116,11 +129,15 @@ final class Presence implements DiscoveryService {
     private void renew() {
         if (!table.announce(address)) {
             members.forget();
+            clients.forget();
         }
     }
 
     private void read() {
-        List<String> notRenewed = members.see(table.others());
+        List<MemberTable.Row> rows = table.others();
+        clients.see(rows.stream().filter(MemberTable.Row::isClient).toList());
+        List<String> notRenewed =
+                members.see(rows.stream().filter(row -> !row.isClient()).toList());
         if (!notRenewed.isEmpty()) {
             LOGGER.warn(
                     "This member does not join those at {}, because they do not renew their addresses in this database."
@@ -130,8 +147,14 @@ final class Presence implements DiscoveryService {
                             .toList());
         }
         running = members.running();
+        others = nodesAt(members.joinable());
+        withClients = Stream.concat(others.stream(), nodesAt(clients.running()).stream())
+                .toList();
+    }
+
+    private static List<DiscoveryNode> nodesAt(List<String> addresses) {
         List<DiscoveryNode> found = new ArrayList<>();
-        for (String text : members.joinable()) {
+        for (String text : addresses) {
             int colon = text.lastIndexOf(':');
             try {
                 int port = Integer.parseInt(text.substring(colon + 1));
@@ -140,12 +163,16 @@ final class Presence implements DiscoveryService {
                 LOGGER.debug("Skipping the address '{}' of a member", text, e);
             }
         }
-        others = List.copyOf(found);
+        return List.copyOf(found);
     }
 
     @Override
     public Iterable<DiscoveryNode> discoverNodes() {
-        return hideOthers.getAsBoolean() ? List.of() : others;
+        return switch (search.get()) {
+            case NOBODY -> List.of();
+            case NODES -> others;
+            case ALL -> withClients;
+        };
     }
 
     List<String> running() {

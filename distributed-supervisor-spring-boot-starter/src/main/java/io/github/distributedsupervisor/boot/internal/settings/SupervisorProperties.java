@@ -37,6 +37,8 @@ import org.springframework.util.unit.DataSize;
  *     the change is only reported. True with the defaults v0.3 or later.
  * @param name Name of the supervisor. Supervisors with the same name on the members of a cluster work together.
  * @param nodeName Readable name of this node, by default the address of its Hazelcast member.
+ * @param role What this process does. A client runs no child, job or listener, and joins the cluster only at its first
+ *     call. It needs cluster.type=database, and applies to all supervisors of the process.
  * @param callTimeout Maximum time to wait for the answer to a call that has no timeout of its own. With the defaults
  *     v0.4 or later and cluster.type=database, the default outlasts a failover: cluster.heartbeat-timeout, two leases and 4 s, or 25 s.
  * @param startTimeout Maximum time that a caller waits until a child is started or terminated.
@@ -97,6 +99,7 @@ public record SupervisorProperties(
         @Nullable Boolean strictValues,
         @DefaultValue("default") String name,
         @Nullable String nodeName,
+        @DefaultValue("node") ProcessRole role,
         @DefaultValue("5s") Duration callTimeout,
         @DefaultValue("30s") Duration startTimeout,
         @DefaultValue("10s") Duration handoffTimeout,

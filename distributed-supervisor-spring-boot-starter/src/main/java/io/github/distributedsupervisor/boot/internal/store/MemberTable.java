@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,16 +24,26 @@ public final class MemberTable {
     private static final String OF_CLUSTER = " WHERE cluster_name = ?";
     private static final String OWN = OF_CLUSTER + " AND process_id = ?";
 
+    /** Follows the id of a client, and its Hazelcast name, which hides the row from earlier releases. */
+    private static final String OF_CLIENT = "~client";
+
+    /** Follows the id of a process. It tells a client which has not joined what it may write. */
+    private static final String READS_11 = "/11";
+
     private final Statements.Runner runner;
     private final Dialect dialect;
     private final String table;
     private final String now;
     private final String cluster;
     private final String hazelcastName;
-    private final String process = UUID.randomUUID().toString();
+    private final String process;
+    private final String ownName;
 
     /** Does not connect yet. */
-    public MemberTable(Statements statements, Tables tables, String cluster, String hazelcastName) {
+    public MemberTable(Statements statements, Tables tables, String cluster, String hazelcastName, ProcessRole role) {
+        String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
+        this.process = UUID.randomUUID() + READS_11 + suffix;
+        this.ownName = hazelcastName + suffix;
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
         this.dialect = Objects.requireNonNull(statements.dialect());
         this.table = tables.member();
@@ -48,7 +59,7 @@ public final class MemberTable {
         }
         String sql = "INSERT INTO " + table + " (cluster_name, process_id, hazelcast_name, address, seen_at)"
                 + " VALUES (?, ?, ?, ?, " + now + ")" + dialect.unlessPresent("cluster_name, process_id");
-        runner.write(sql, cluster, process, hazelcastName, address);
+        runner.write(sql, cluster, process, ownName, address);
         return false;
     }
 
@@ -63,15 +74,41 @@ public final class MemberTable {
     }
 
     /** The row of a member, and its age by the clock of the database. */
-    public record Row(String process, String address, Instant seenAt, Duration age) {}
+    public record Row(String process, String address, Instant seenAt, Duration age) {
+
+        public boolean isClient() {
+            return process.endsWith(OF_CLIENT);
+        }
+    }
 
     /** The rows of the other members that this one could join, youngest first. None when its own row is gone, because
      * the table was replaced then. */
     public List<Row> others() {
         String sql = "SELECT process_id, address, seen_at, " + now + " FROM " + table + OF_CLUSTER
-                + " AND hazelcast_name = ? ORDER BY seen_at DESC";
-        List<Row> rows = new ArrayList<>(runner.query(sql, (row, number) -> rowOf(row), cluster, hazelcastName));
+                + " AND hazelcast_name IN (?, ?) ORDER BY seen_at DESC";
+        List<Row> rows = new ArrayList<>(
+                runner.query(sql, (row, number) -> rowOf(row), cluster, hazelcastName, hazelcastName + OF_CLIENT));
         return rows.removeIf(row -> row.process().equals(process)) ? rows : List.of();
+    }
+
+    /** A process that is no client. */
+    public record Node(String address, String hazelcastName, boolean readsFormat11) {}
+
+    /** Includes the nodes with another version of Hazelcast. */
+    public List<Node> nodesSeenWithin(Duration age) {
+        String sql = "SELECT address, hazelcast_name, process_id FROM " + table + OF_CLUSTER + " AND seen_at > " + now
+                + " - INTERVAL '" + age.toSeconds() + "' SECOND";
+        return runner
+                .query(
+                        sql,
+                        (row, number) -> new Node(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3).contains(READS_11)),
+                        cluster)
+                .stream()
+                .filter(node -> !node.hazelcastName().endsWith(OF_CLIENT))
+                .toList();
     }
 
     private static Row rowOf(ResultSet row) throws SQLException {

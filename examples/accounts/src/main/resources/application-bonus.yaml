@@ -1,0 +1,3 @@
+spring.main.web-application-type: none
+
+distributed-supervisor.role: client
