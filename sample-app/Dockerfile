@@ -19,6 +19,8 @@ USER 10001:10001
 # all addresses of the container, instead of this machine only
 ENV SERVER_ADDRESS=0.0.0.0 SERVER_PORT=8080
 EXPOSE 8080 5701
+# Containers cannot share the file of H2. The profile "database" is for PostgreSQL.
+ENV SPRING_PROFILES_DEFAULT=no-database
 # Other machines reach the console, so it only shows.
 ENV MANAGEMENT_ENDPOINT_SUPERVISOR_ACCESS=read_only
 # The buttons of the page do nothing for other machines, and a container sees its own host as one.

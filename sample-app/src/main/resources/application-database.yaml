@@ -1,13 +1,8 @@
-# The recommended set-up: the database decides which nodes run the feeds. Needs spring.datasource.url; see compose.yaml.
-spring:
-  autoconfigure:
-    exclude: ""
-
+# PostgreSQL instead of H2. Needs spring.datasource.url; see compose.yaml.
 distributed-supervisor:
   store:
     initialize-schema: always
   cluster:
-    type: database
     name: ticker-wall
 
 logging:

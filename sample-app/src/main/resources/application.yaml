@@ -1,9 +1,14 @@
 spring:
   application:
     name: ticker-wall
-  autoconfigure:
-    # No database is needed, except with the profile "database".
-    exclude: org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
+  datasource:
+    # The first process serves the file to the added ones. When it ends, one of them takes its place.
+    url: jdbc:h2:file:./target/ticker-wall;AUTO_SERVER=TRUE
+  sql:
+    init:
+      mode: always
+      # Replicas that start together may both try to create a table.
+      continue-on-error: true
   main:
     banner-mode: "off"
     log-startup-info: false
@@ -30,6 +35,7 @@ management:
 
 distributed-supervisor:
   defaults: v0.5
+  cluster.type: database
   name: ticker-wall
   console:
     enabled: true

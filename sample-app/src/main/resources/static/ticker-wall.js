@@ -2,6 +2,7 @@ import { ask, post } from './actions.js';
 import { ownerColour } from './colours.js';
 import { guide } from './guide.js';
 import { Tile } from './tile.js';
+import { showTrading } from './trading.js';
 
 const PATIENCE_MILLIS = 60_000;
 const tiles = new Map();
@@ -22,6 +23,9 @@ function show(wall) {
   document.title = `Ticker Wall · ${wall.node}`;
   showNodes(wall);
   guide(wall.nodes);
+  if (wall.trading) {
+    showTrading(tell);
+  }
   for (const data of wall.tiles) {
     tileOf(data.name).show(data);
   }

@@ -20,6 +20,7 @@ public class TickerWallApplication {
      * @param arguments the arguments of a Spring Boot application, such as {@code --server.port=9000}
      */
     public static void main(String[] arguments) {
+        System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1"); // H2 would listen on all addresses
         SpringApplication application = new SpringApplication(TickerWallApplication.class);
         application.addListeners(new PortSelection());
         application.run(arguments);

@@ -43,6 +43,7 @@ class TickerWallApplicationTest {
     static void ownCluster(DynamicPropertyRegistry registry) {
         String name = "wall-" + UUID.randomUUID();
         registry.add("distributed-supervisor.cluster.name", () -> name);
+        registry.add("spring.datasource.url", () -> "jdbc:h2:mem:" + name);
     }
 
     @BeforeEach

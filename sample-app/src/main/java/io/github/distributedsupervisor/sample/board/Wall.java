@@ -15,6 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /** Creates the data of the page from the ticks and from the reports of the supervisor. */
@@ -28,8 +29,10 @@ public class Wall {
     private final TickerBoard board = new TickerBoard(Instrument.ALL);
     private final ClusterWatch cluster;
     private final LocalNode local;
+    private final boolean trading;
 
-    Wall(ClusterWatch cluster, LocalNode local, HazelcastInstance hazelcast) {
+    Wall(ClusterWatch cluster, LocalNode local, HazelcastInstance hazelcast, Environment environment) {
+        this.trading = environment.matchesProfiles("!no-database");
         this.cluster = cluster;
         this.local = local;
         hazelcast
@@ -57,7 +60,8 @@ public class Wall {
                         .count(),
                 board.duplicates(),
                 board.longestGap(),
-                tiles);
+                tiles,
+                trading);
     }
 
     private void record(String text) {

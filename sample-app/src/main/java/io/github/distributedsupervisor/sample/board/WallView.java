@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxGapMs the longest time without ticks during a restart or move of a feed, in milliseconds; null before the
  *     first
  * @param tiles the instruments
+ * @param trading whether portfolios trade, which needs a database
  */
 public record WallView(
         String node,
@@ -22,7 +23,8 @@ public record WallView(
         int running,
         long duplicates,
         @Nullable Long maxGapMs,
-        List<Tile> tiles) {
+        List<Tile> tiles,
+        boolean trading) {
 
     /**
      * A node of the cluster.

@@ -7,10 +7,12 @@ import io.github.distributedsupervisor.sample.node.NodeCommands;
 import io.github.distributedsupervisor.sample.node.NodeCommands.Command;
 import io.github.distributedsupervisor.sample.node.NodeLauncher;
 import io.github.distributedsupervisor.sample.node.NodeLauncher.Launched;
+import io.github.distributedsupervisor.sample.trading.Confirmations;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -37,6 +39,7 @@ class ControlController {
     private final DistributedSupervisor supervisor;
     private final NodeCommands commands;
     private final NodeLauncher launcher;
+    private final @Nullable Confirmations confirmations;
     private final boolean open;
 
     /** @param open whether users of other machines may use the buttons */
@@ -44,8 +47,10 @@ class ControlController {
             DistributedSupervisor supervisor,
             NodeCommands commands,
             NodeLauncher launcher,
+            @Nullable Confirmations confirmations,
             @Value("${ticker-wall.open-buttons:false}") boolean open) {
         this.open = open;
+        this.confirmations = confirmations;
         this.supervisor = supervisor;
         this.commands = commands;
         this.launcher = launcher;
@@ -99,6 +104,14 @@ class ControlController {
             throw new ResponseStatusException(HttpStatus.NOT_FOUND, "no child '" + name + "'");
         }
         supervisor.cast(name, new Crash("the Crash button was pressed"));
+    }
+
+    @PostMapping("/provider/{state:up|down}")
+    void provider(@PathVariable String state) {
+        if (confirmations == null) {
+            throw new ResponseStatusException(HttpStatus.NOT_FOUND, "there are no trades without a database");
+        }
+        confirmations.setProviderDown(state.equals("down"));
     }
 
     @ExceptionHandler

@@ -68,6 +68,7 @@ class ConsoleBrowserIT {
                         cluster,
                         port,
                         "--server.port=0",
+                        "--spring.profiles.active=no-database",
                         "--server.servlet.context-path=" + contextPath,
                         "--distributed-supervisor.node-name=" + name,
                         "--management.endpoint.supervisor.access=" + access);

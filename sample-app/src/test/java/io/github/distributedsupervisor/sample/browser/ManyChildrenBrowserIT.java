@@ -46,6 +46,7 @@ class ManyChildrenBrowserIT {
                                 cluster,
                                 port,
                                 "--server.port=0",
+                                "--spring.profiles.active=no-database",
                                 "--distributed-supervisor.node-name=node-" + i,
                                 "--distributed-supervisor.backup-count=1",
                                 "--distributed-supervisor.drain-timeout=1s"))

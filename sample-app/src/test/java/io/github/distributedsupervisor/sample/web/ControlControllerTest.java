@@ -22,7 +22,7 @@ class ControlControllerTest {
 
     private static ControlController buttons(boolean open) {
         return new ControlController(
-                mock(DistributedSupervisor.class), mock(NodeCommands.class), mock(NodeLauncher.class), open);
+                mock(DistributedSupervisor.class), mock(NodeCommands.class), mock(NodeLauncher.class), null, open);
     }
 
     @ParameterizedTest

@@ -1,0 +1,3 @@
+package io.github.distributedsupervisor.sample.trading;
+
+record Traded(String portfolio, long number) {}
