@@ -2,6 +2,8 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
+import io.github.distributedsupervisor.boot.internal.diagnostics.InvalidArgumentFailureAnalyzer;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.NearestName;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties.DeclaredChild;

@@ -1,5 +1,10 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.children.ChildBrokerListeners;
+import io.github.distributedsupervisor.boot.internal.children.ChildListeners;
+import io.github.distributedsupervisor.boot.internal.children.ChildMethodWarnings;
+import io.github.distributedsupervisor.boot.internal.children.ChildSchedules;
+import io.github.distributedsupervisor.boot.internal.children.ChildSchedulingBypass;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.boot.internal.diagnostics.UnfitHazelcastFailureAnalyzer;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;

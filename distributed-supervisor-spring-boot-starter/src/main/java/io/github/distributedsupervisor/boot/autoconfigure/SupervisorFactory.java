@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.StoreWentBackEvent;
+import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.ClusterTls;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.boot.internal.children.SpringChildFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

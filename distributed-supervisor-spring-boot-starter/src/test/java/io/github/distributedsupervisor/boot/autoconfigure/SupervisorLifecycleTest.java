@@ -6,6 +6,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

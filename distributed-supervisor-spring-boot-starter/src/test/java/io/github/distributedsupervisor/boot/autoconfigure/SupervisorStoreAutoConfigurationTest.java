@@ -47,6 +47,20 @@ class SupervisorStoreAutoConfigurationTest {
     }
 
     @Test
+    void advisesATestWithoutADataSource() {
+        runner.withPropertyValues(
+                        "distributed-supervisor.defaults=v0.5", "distributed-supervisor.cluster.type=database")
+                .withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .isInstanceOfSatisfying(
+                                InvalidSupervisorSetupException.class,
+                                failure -> assertThat(failure.action())
+                                        .contains("@AutoConfigureTestSupervisor", "enabled=false")));
+    }
+
+    @Test
     void saysWhatIsMissingWithoutSpringJdbc() {
         stored.withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
                 .run(context -> assertThat(context)

@@ -49,7 +49,7 @@ import org.springframework.util.unit.DataSize;
  * @param sweepInterval Interval at which records, members and local children are compared to repair differences. While
  *     the nodes stay the same, at most every 15th comparison reads all records. The others read only the changed ones.
  * @param minNodes Number of nodes that must reach each other to run children, or 'majority' for more than half of the
- *     largest number of nodes that were connected at the same time. With 1, each side of a split network runs all
+ *     largest number of nodes that were connected at the same time. With 1, each side of a network partition runs all
  *     children. Use the same value on all nodes.
  * @param lease Time that a node runs its children when it cannot reach the other nodes. With min-nodes, the children of
  *     a lost node start on other nodes after this time plus a third, counted from the last contact. Use the same value

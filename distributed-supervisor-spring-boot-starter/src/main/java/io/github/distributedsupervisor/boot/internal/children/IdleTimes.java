@@ -1,0 +1,49 @@
+package io.github.distributedsupervisor.boot.internal.children;
+
+import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.StringValueResolver;
+
+/** Reads the times in the annotation of a class, and resolves their placeholders. */
+record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
+
+    Optional<Duration> passivateAfter() {
+        return read("passivateAfter", ChildClass.Declared::passivateAfter, ChildSpec::passivateAfter);
+    }
+
+    Optional<Duration> expireAfter() {
+        return read("expireAfter", ChildClass.Declared::expireAfter, ChildSpec::expireAfter);
+    }
+
+    private Optional<Duration> read(
+            String attribute, Function<ChildClass.Declared, String> value, BiConsumer<ChildSpec, Duration> check) {
+        ChildClass.Declared declared = ChildClass.of(childClass).declared();
+        String written = value.apply(declared);
+        try {
+            String text = Objects.toString(placeholders.resolveStringValue(written), "")
+                    .strip();
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            if (Character.isDigit(text.charAt(text.length() - 1))) {
+                throw new IllegalArgumentException("'" + text + "' has no unit");
+            }
+            Duration time = DurationStyle.detectAndParse(text);
+            check.accept(ChildSpec.of(childClass.getName()), time);
+            return Optional.of(time);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidSupervisorSetupException(
+                    declared.annotation() + "(" + attribute + " = \"" + written + "\") on " + childClass.getName()
+                            + " is not valid: " + e.getMessage() + ".",
+                    "Write a positive time with its unit, such as 2m or 30d, and set the property of each placeholder.",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.github.distributedsupervisor.boot.internal.children;
+
+import io.github.distributedsupervisor.spi.ChildTransaction;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Watches how the transaction around one call of a child's method ends. Can be loaded without Spring's transactions. */
+final class MethodTransaction {
+
+    private static final String MANAGER = "org.springframework.transaction.support.AbstractPlatformTransactionManager";
+    private static final boolean PRESENT = ClassUtils.isPresent(MANAGER, MethodTransaction.class.getClassLoader());
+
+    private final ChildTransaction child;
+    private boolean committed;
+
+    private MethodTransaction(ChildTransaction child) {
+        this.child = child;
+    }
+
+    /** Null unless this thread is in a transaction that may write. */
+    static @Nullable MethodTransaction watch(Supplier<ChildTransaction> child) {
+        if (!PRESENT || !WithTransactions.mayWrite()) {
+            return null;
+        }
+        MethodTransaction watched = new MethodTransaction(child.get());
+        WithTransactions.whenCommitted(() -> watched.committed = true);
+        return watched;
+    }
+
+    /** Watches the next attempt of a retried method. The state to go back to is still that before the first. */
+    MethodTransaction again() {
+        return Objects.requireNonNullElse(watch(() -> child), this);
+    }
+
+    boolean hasCommitted() {
+        return committed;
+    }
+
+    /**
+     * Tells the supervisor what an exception of the call means.
+     *
+     * @param returned whether the method itself has ended without an exception
+     */
+    void report(Throwable failure, boolean returned) {
+        if (committed && returned) {
+            child.failedAfterCommit(failure);
+        } else if (committed) {
+            child.committedDespite(failure);
+        } else if (returned || isFailedCommit(failure)) {
+            child.commitFailed(failure);
+        }
+    }
+
+    /**
+     * Whether an exception arose while Spring tried to commit any transaction. Only the stack trace
+     * tells: the class is the same as for a statement that fails, and a {@code TransactionExecutionListener} does not
+     * get the exception of a flush.
+     */
+    static boolean isFailedCommit(Throwable failure) {
+        boolean inCommit = false;
+        for (StackTraceElement frame : failure.getStackTrace()) { // the innermost comes first
+            if (frame.getClassName().equals(MANAGER) && frame.getMethodName().equals("triggerAfterCommit")) {
+                return inCommit;
+            }
+            inCommit |= frame.getClassName().equals(MANAGER)
+                    && frame.getMethodName().equals("commit");
+        }
+        return inCommit;
+    }
+
+    private static final class WithTransactions {
+
+        static boolean mayWrite() {
+            return TransactionSynchronizationManager.isActualTransactionActive()
+                    && TransactionSynchronizationManager.isSynchronizationActive()
+                    && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        }
+
+        /** Not with {@code afterCommit}, which is skipped when that of another synchronization fails. */
+        static void whenCommitted(Runnable action) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    if (status == STATUS_COMMITTED) {
+                        action.run();
+                    }
+                }
+            });
+        }
+    }
+}
