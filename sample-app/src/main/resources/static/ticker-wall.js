@@ -12,6 +12,9 @@ let awaitedNodes = 0;
 let awaitedTimer = 0;
 
 function show(wall) {
+  if (!awaitedNodes && wall.nodes.length > lastWall.nodes.length) {
+    notice(''); // a node has come late
+  }
   lastWall = wall;
   element('running').textContent = wall.running;
   element('instruments').textContent = wall.instruments;

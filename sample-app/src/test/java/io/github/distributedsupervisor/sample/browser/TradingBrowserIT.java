@@ -44,7 +44,7 @@ class TradingBrowserIT {
     @Test
     void theCountsAgreeAfterKillsAndAnOutageOfTheProvider() throws Exception {
         browser = Browser.start();
-        browser.resize(1400, 1100);
+        browser.resize(1400, 1130);
         String page = startFirstNode();
         browser.open(page);
         awaitAgreementAbove(0);
