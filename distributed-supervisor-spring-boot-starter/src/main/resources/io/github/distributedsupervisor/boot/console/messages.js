@@ -3,8 +3,8 @@ import { byId, choose, make, sync, write } from './dom.js';
 import { TYPE_ACTIONS, count, duration, readable } from './words.js';
 
 const STATUSES = {
-  RETRYING: ['warn', 'is going to be repeated, and holds back the later ones'],
-  DEAD_LETTER: ['bad', 'is a dead letter, and holds back the later ones'],
+  RETRYING: ['warn', 'is going to be retried'],
+  DEAD_LETTER: ['bad', 'is a dead letter'],
   REFUSED: ['quiet', 'was refused'],
 };
 
@@ -70,7 +70,7 @@ function showFailed({ id, receiver, method, arguments: values, status, attempts,
   return make('li', { 'data-tone': tone },
     make('div', { class: 'bar' },
       make('p', {}, make('strong', {}, `Message ${id} to `, make('a', { href: address({ child: receiver }), onclick: open }, readable(receiver))), ` ${meaning}.`),
-      ...(change ? [button('repeat', 'Repeat'), button('discard', 'Discard', 'danger')] : [])),
+      ...(change ? [button('repeat', 'Retry'), button('discard', 'Discard', 'danger')] : [])),
     make('dl', {},
       ...fact('Method', make('code', { title: method }, method.replace(/[\w.$]*[.$]/g, '').replaceAll(',', ', '))),
       ...fact('Arguments', make('code', {}, values)),

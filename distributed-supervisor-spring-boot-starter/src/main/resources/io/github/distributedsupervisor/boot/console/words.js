@@ -64,7 +64,7 @@ export function verdict({ role, lease, unreachable, statuses, children: { total,
   }
   if (deadLetters > 0) {
     return ['bad', 'ill', count(deadLetters, 'durable message is a dead letter', 'durable messages are dead letters'),
-      `A dead letter holds back the later messages of its receiver until you repeat or discard it.${silent}`];
+      `A dead letter waits until you retry or discard it, and holds back the later messages of an entity.${silent}`];
   }
   if (unreachable.length > 0) {
     return ['warn', 'waits', `${unreachable.join(', ')} did not answer`, 'What runs there is missing on this page.'];
@@ -145,7 +145,7 @@ export const TYPE_ACTIONS = {
     done: (name) => `${name} is resumed.`,
   },
   repeat: {
-    label: 'Repeat failed',
+    label: 'Retry failed',
     text: () => 'All its failed messages get their attempts again, beginning now. That includes the refused ones.',
     done: (name) => `${name} gets its failed messages again.`,
   },
@@ -160,9 +160,9 @@ export const TYPE_ACTIONS = {
 /** What an action is called, what it will do, and what is said afterwards. */
 export const ACTIONS = {
   repeat: {
-    label: 'Repeat',
+    label: 'Retry',
     text: () => 'It gets all its attempts again, beginning now.',
-    done: (name) => `${name} is repeated.`,
+    done: (name) => `${name} is retried.`,
   },
   discard: {
     label: 'Discard',

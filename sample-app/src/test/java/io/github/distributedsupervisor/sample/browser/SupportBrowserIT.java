@@ -200,7 +200,7 @@ class SupportBrowserIT {
         browser.click("#drawer .close");
 
         ShopApplication.BROKEN.clear();
-        act("Repeat", "cart:bob");
+        act("Retry", "cart:bob");
         await().untilAsserted(() ->
                 assertThat(supervisor.entity("cart", "bob", Cart.class).items()).containsExactly(SCRIPT, "tea"));
         await().untilAsserted(() -> assertThat(browser.text("#failed-messages")).doesNotContain("cart:bob"));
@@ -235,7 +235,7 @@ class SupportBrowserIT {
         browser.awaitText("#failed-messages li", "to cart:c0");
 
         ShopApplication.BROKEN.clear();
-        actOnType("Repeat failed", "gets its failed messages again");
+        actOnType("Retry failed", "gets its failed messages again");
         await().until(() ->
                 operations.backlog().due() == 0 && operations.failed(1).isEmpty());
         ShopApplication.BROKEN.add("salt");
@@ -259,6 +259,6 @@ class SupportBrowserIT {
         assertSound("confirm-" + action, "#confirm");
         assertThat(browser.text("#confirm-title")).contains(receiver);
         browser.click("#confirm-go");
-        browser.awaitText("#notice", action.equals("Repeat") ? "is repeated" : "is discarded");
+        browser.awaitText("#notice", action.equals("Retry") ? "is retried" : "is discarded");
     }
 }
