@@ -38,7 +38,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
 
     private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
-    /** @param node null in a set-up without durable messages, which is refused */
+    /** Refuses null, which stands for a set-up without durable messages. */
     public static MessageSender of(@Nullable SendingNode node) {
         if (node == null) {
             throw new IllegalStateException("durable messages need distributed-supervisor.cluster.type=database and"

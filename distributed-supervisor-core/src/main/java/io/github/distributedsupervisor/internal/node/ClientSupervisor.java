@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.internal.client.DefaultSupervisor;
 import io.github.distributedsupervisor.internal.group.ClientMember;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
@@ -74,7 +75,7 @@ final class ClientSupervisor implements DistributedSupervisor {
 
     private void requireOpen() {
         if (closed) {
-            throw new IllegalStateException("the supervisor is closed");
+            throw new SupervisorClosedException("the supervisor is closed");
         }
     }
 

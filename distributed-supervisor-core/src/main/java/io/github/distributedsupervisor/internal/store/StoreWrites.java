@@ -109,7 +109,7 @@ public final class StoreWrites {
         return save(record, wait, false);
     }
 
-    /** @param onlyStatus whether {@link #giveUpStatuses} may drop this change */
+    /** With {@code onlyStatus}, {@link #giveUpStatuses} may drop the change. */
     public CompletableFuture<WriteResult> save(ChildRecord record, Wait wait, boolean onlyStatus) {
         Waiter waiter = new Waiter(record.name(), record.incarnation(), wait, new CompletableFuture<>());
         synchronized (unsaved) { // so that an outage which begins now finds the waiter
