@@ -26,7 +26,7 @@ public @interface Durable {
      * Whether the SQL of the child's methods commits together with its state. Each method with a writing
      * {@code @Transactional} then runs in one transaction that also saves the state, the receipt, the reminders and a
      * termination. Such a child need not be {@link Stateful}. It needs the recommended set-up, in which
-     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database, on PostgreSQL or H2.
+     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database.
      *
      * @return false by default
      */

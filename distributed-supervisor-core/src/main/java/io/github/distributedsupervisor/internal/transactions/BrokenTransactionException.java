@@ -9,8 +9,14 @@ public final class BrokenTransactionException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     public BrokenTransactionException(String child) {
-        super("child '" + child + "' has saved nothing, because its code has committed or rolled back the connection in"
-                + " the middle of its transaction. Leave that to Spring: use the DSLContext bean instead of"
-                + " DSL.using(connection).transaction(...), and a savepoint or Propagation.NESTED to roll back a part");
+        this(
+                child,
+                "its code has committed or rolled back the connection in"
+                        + " the middle of its transaction. Leave that to Spring: use the DSLContext bean instead of"
+                        + " DSL.using(connection).transaction(...), and a savepoint or Propagation.NESTED to roll back a part");
+    }
+
+    public BrokenTransactionException(String child, String cause) {
+        super("child '" + child + "' has saved nothing, because " + cause);
     }
 }

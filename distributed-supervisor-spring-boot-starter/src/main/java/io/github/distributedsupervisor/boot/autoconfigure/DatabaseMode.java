@@ -154,7 +154,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
             SupervisorProperties own = properties.supervisors().containsKey(supervisor)
                     ? FurtherSupervisors.propertiesOf(supervisor, environment)
                     : properties;
-            MessageTable messages = place == RecordPlace.DATABASE && JdbcMessageTable.isSupported(database.statements())
+            MessageTable messages = place == RecordPlace.DATABASE
                     ? new JdbcMessageTable(
                             database.statements(),
                             tables,

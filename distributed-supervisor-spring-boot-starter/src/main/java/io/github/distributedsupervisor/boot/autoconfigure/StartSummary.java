@@ -80,10 +80,9 @@ record StartSummary(List<String> guarantees, List<String> risks) {
                         "Each child runs on at most one node, unless it has fastFailover, and a @Durable one loses no answered call.";
                 });
         guarantees.add(
-                database.records() == RecordPlace.DATABASE && database.kind() != DatabaseKind.MYSQL
+                database.records() == RecordPlace.DATABASE
                         ? "Calls with @Once and durable messages take effect once, and transactional children commit with their SQL."
-                        : "Calls with @Once take effect once. Transactional children and durable messages need "
-                                + (database.kind() == DatabaseKind.MYSQL ? "PostgreSQL." : "records in the database."));
+                        : "Calls with @Once take effect once. Transactional children and durable messages need records in the database.");
         long millis = properties.callTimeout().toMillis();
         guarantees.add("A call waits up to " + (millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms")
                 + " (call-timeout). Running children outlast an outage of the database for: "

@@ -65,7 +65,7 @@ public @interface OncePerCluster {
     /**
      * For a scheduled method with {@code @Transactional}: whether its SQL commits together with the end of its run, and so
      * once for each due time. After a conflict or an outage, the run is repeated. This needs the recommended set-up, in which
-     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database, on PostgreSQL or H2.
+     * {@code distributed-supervisor.cluster.type: database} keeps the records in the database.
      *
      * @return false by default
      */

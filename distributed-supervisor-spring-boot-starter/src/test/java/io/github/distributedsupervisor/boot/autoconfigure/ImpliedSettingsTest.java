@@ -202,9 +202,7 @@ class ImpliedSettingsTest {
 
         assertThat(onPostgres.risks()).isEmpty();
         assertThat(onPostgres.guarantees()).anyMatch(line -> line.contains("transactional children commit"));
-        assertThat(onMysql.guarantees())
-                .noneMatch(line -> line.contains("transactional children commit"))
-                .anyMatch(line -> line.endsWith("need PostgreSQL."));
+        assertThat(onMysql).isEqualTo(onPostgres);
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ public final class ClusterSchema {
         }
         if (records == RecordPlace.DATABASE) {
             prepareRows(dataSource, tables, dialect.recordsScript(), create);
-            if (create && dialect != Dialect.MYSQL) {
+            if (create) {
                 prepareMessages(dataSource, tables, dialect);
             }
         }
@@ -91,8 +91,13 @@ public final class ClusterSchema {
                 sql -> sql.replaceAll("supervised_message\\b", Matcher.quoteReplacement(tables.message()));
         DataAccessException why =
                 require(() -> whyFails(dataSource, "SELECT id FROM " + tables.message()), true, () -> {
-                    DataAccessException failure = run(dialect.messagesScript(), dataSource, names);
-                    return failure != null ? failure : run(dialect.moreMessagesScript(), dataSource, names);
+                    for (String script : dialect.messagesScripts()) {
+                        DataAccessException failure = run(script, dataSource, names);
+                        if (failure != null) {
+                            return failure;
+                        }
+                    }
+                    return null;
                 });
         if (why != null) {
             LOGGER.info(

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -39,14 +42,28 @@ public enum Dialect {
         return script().replace("cluster-", "records-");
     }
 
-    /** The script that creates the table of durable messages. MySQL has none. */
+    /** The script that creates the table of durable messages.  */
     public String messagesScript() {
         return script().replace("cluster-", "messages-");
     }
 
-    /** What has been added to that table since. Messages work without it. */
-    public String moreMessagesScript() {
-        return script().replace("cluster-", "messages-2-");
+    /** That script, and what has been added to the table since. Messages work without the additions. */
+    List<String> messagesScripts() {
+        return this == MYSQL
+                ? List.of(messagesScript())
+                : List.of(messagesScript(), script().replace("cluster-", "messages-2-"));
+    }
+
+    TransactionDialect transactions() {
+        return switch (this) {
+            case POSTGRESQL -> new PostgresDialect();
+            case MYSQL -> new MysqlDialect();
+            case H2 -> new H2Dialect();
+        };
+    }
+
+    static Optional<Dialect> of(Connection connection) throws SQLException {
+        return ofProduct(connection.getMetaData().getDatabaseProductName());
     }
 
     /** The expression for the clock of the database. */

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +23,7 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     /** An id can be used again after a restore. */
     static final String THIS_ONE = " WHERE id = ? AND receiver = ? AND due_since = ? AND due_at = 0";
 
+    private static final String BEGINNING = "SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")";
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
 
     /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
@@ -31,36 +31,65 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
 
     @Override
     public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
-        return beginnings(
-                OF_RECEIVER + " AND (SELECT MIN(receiver) FROM " + table + OF_RECEIVER + ") IS NULL"
-                        + (withRetries ? "" : " AND failure IS NULL") + (except.isEmpty() ? "" : " AND id <> ALL (?)")
+        Sql excepted = dialect().hasId(except);
+        return query(
+                BEGINNING,
+                byDueTime() + OF_RECEIVER + " AND (SELECT MIN(receiver) FROM " + byDueTime() + OF_RECEIVER + ") IS NULL"
+                        + (withRetries ? "" : " AND failure IS NULL")
+                        + (except.isEmpty() ? "" : " AND NOT (" + excepted.text() + ")")
                         + " ORDER BY receiver, id"
-                        + Objects.requireNonNull(statements.dialect()).limit(limit),
+                        + limit(limit),
                 owner.key(),
                 receiver,
                 receiver,
                 pauses.key(),
                 Collections.nCopies(2, MessageTable.typeOf(receiver)),
-                except.isEmpty() ? List.of() : arrayOf(except));
+                except.isEmpty() ? List.of() : excepted.values());
+    }
+
+    private TransactionDialect dialect() {
+        return statements.transactions();
+    }
+
+    private String limit(int rows) {
+        return Objects.requireNonNull(statements.dialect()).limit(rows);
+    }
+
+    String byDueTime() {
+        return dialect().byDueTime(table);
+    }
+
+    /** Continues a query of the due messages whose receivers come after this expression. */
+    String behind(String receiver) {
+        return " FROM " + byDueTime() + DUE + " AND receiver > " + receiver + " ORDER BY receiver, id";
+    }
+
+    /** Runs such a query. The values follow those of the owner. */
+    List<MessageTable.Head> heads(String sql, int rows, Object... values) {
+        return statements
+                .of(Purpose.READ)
+                .query(
+                        sql + limit(rows),
+                        (row, number) -> new MessageTable.Head(row.getString(1), row.getLong(2)),
+                        owner.key(),
+                        List.of(values));
     }
 
     List<StoredMessage> beginnings(String which, Object... values) {
-        return query("SUBSTRING(content FROM 1 FOR " + SMALL_BYTES + ")", which, values);
+        return query(BEGINNING, table + which, values);
     }
 
     @Override
     public @Nullable StoredMessage whole(StoredMessage message) {
         return message.content().length < SMALL_BYTES
                 ? message
-                : query("content", THIS_ONE, keyOf(message)).stream()
+                : query("content", table + THIS_ONE, keyOf(message)).stream()
                         .findFirst()
                         .orElse(null);
     }
 
-    private List<StoredMessage> query(String content, String which, Object... values) {
-        return statements
-                .of(Purpose.READ)
-                .query(COLUMNS + content + " FROM " + table + which, DueMessages::messageIn, values);
+    private List<StoredMessage> query(String content, String source, Object... values) {
+        return statements.of(Purpose.READ).query(COLUMNS + content + " FROM " + source, DueMessages::messageIn, values);
     }
 
     private static StoredMessage messageIn(ResultSet row, int number) throws SQLException {
@@ -79,55 +108,39 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     }
 
     boolean note(StoredMessage message, MessageFailure failure, long dueAt, String condition, List<?> ofCondition) {
+        String noted = "due_at = ?, attempts = ?, retry_at = ?, failure = ?";
+        List<?> note = List.of(dueAt, failure.attempts(), failure.retryAt(), failure.cause());
+        List<?> which = List.of(keyOf(message), ofCondition);
         return statements
-                .of(Purpose.WRITE)
-                .write(
-                        "UPDATE " + table + " SET due_at = ?, attempts = ?, retry_at = ?, failure = ?" + THIS_ONE
-                                + condition,
-                        dueAt,
-                        failure.attempts(),
-                        failure.retryAt(),
-                        failure.cause(),
-                        keyOf(message),
-                        ofCondition);
+                        .of(Purpose.WRITE)
+                        .write(dialect().updateByIds(table) + " SET " + noted + THIS_ONE + condition, note, which)
+                || (!dialect().countsUnchangedRows()
+                        && statements
+                                .of(Purpose.READ)
+                                .exists(
+                                        "SELECT 1 FROM " + table + THIS_ONE + condition + " AND "
+                                                + noted.replace(",", " AND"),
+                                        which,
+                                        note));
     }
 
     @Override
     public void delete(List<StoredMessage> events) {
-        Statements.ArrayOf ids = arrayOf(events.stream().map(StoredMessage::id).toList());
-        statements
-                .of(Purpose.WRITE)
-                .change(
-                        "DELETE FROM " + table
-                                + " WHERE id = ANY (?) AND (id, due_since) IN (SELECT * FROM UNNEST(CAST(? AS BIGINT ARRAY), CAST(? AS BIGINT ARRAY)))",
-                        ids,
-                        ids,
-                        arrayOf(events.stream().map(StoredMessage::dueSince).toList()));
+        Sql these = dialect()
+                .hasId(events.stream().map(StoredMessage::id).toList())
+                .and(dialect().isOneOf(events));
+        statements.of(Purpose.WRITE).change(dialect().deleteByIds(table) + " WHERE " + these.text(), these.values());
     }
 
     @Override
     public boolean rename(String former, String receiver) {
-        List<Long> ids = statements
-                .of(Purpose.READ)
-                .query(
-                        "SELECT id FROM " + table + Owner.WHERE + " AND receiver = ? FETCH FIRST 1000 ROWS ONLY",
-                        (row, number) -> row.getLong(1),
-                        owner.key(),
-                        former);
-        return statements
-                .of(Purpose.WRITE)
-                .touch(
-                        "UPDATE " + table + " SET receiver = ? WHERE receiver = ? AND id = ANY (?)",
-                        receiver,
-                        former,
-                        arrayOf(ids));
+        Sql ids = Sql.of(
+                "SELECT id FROM " + table + Owner.WHERE + " AND receiver = ?" + limit(1_000), owner.key(), former);
+        Sql change = Sql.of(dialect().updateByIds(table) + " SET receiver = ? WHERE receiver = ?", receiver, former);
+        return dialect().changeSelected(statements, change, ids) > 0;
     }
 
     static List<?> keyOf(StoredMessage message) {
         return List.of(message.id(), message.receiver(), message.dueSince());
-    }
-
-    static Statements.ArrayOf arrayOf(Collection<Long> numbers) {
-        return new Statements.ArrayOf("bigint", numbers.toArray(Long[]::new));
     }
 }

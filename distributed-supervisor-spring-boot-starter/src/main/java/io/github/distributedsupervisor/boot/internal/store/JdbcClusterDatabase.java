@@ -69,7 +69,8 @@ public record JdbcClusterDatabase(
             return Optional.empty();
         }
         OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, reads.savesTogether());
-        return Optional.of(new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease))));
+        return Optional.of(
+                new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true))));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal.store;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.DUE;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.SMALL_BYTES;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.THIS_ONE;
-import static io.github.distributedsupervisor.boot.internal.store.DueMessages.arrayOf;
 import static io.github.distributedsupervisor.boot.internal.store.DueMessages.keyOf;
 
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.dao.DataAccessException;
 
-/** The durable messages of one supervisor, in PostgreSQL or H2. */
+/** The durable messages of one supervisor. */
 public final class JdbcMessageTable implements MessageTable {
 
     private static final Logger LOGGER = LogText.logger(JdbcMessageTable.class);
@@ -51,6 +50,7 @@ public final class JdbcMessageTable implements MessageTable {
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
+    private final TransactionDialect forms;
     private final MessagePolicies policies;
     private final Sender sender;
     private final AtomicBoolean advisedIndex = new AtomicBoolean();
@@ -87,13 +87,10 @@ public final class JdbcMessageTable implements MessageTable {
         this.table = tables.message();
         this.owner = owner;
         this.dialect = Objects.requireNonNull(statements.dialect());
+        this.forms = place.dialect;
         this.policies = policies;
         this.rows = new DueMessages(statements, table, owner, pauses);
         this.sender = sender;
-    }
-
-    public static boolean isSupported(Statements statements) {
-        return statements.dialect() == Dialect.POSTGRESQL || statements.dialect() == Dialect.H2;
     }
 
     @Override
@@ -154,8 +151,8 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     /** In the transaction of the turn that has handled it. */
-    static OwnedRowWrites.Update deletion(TablePlace place, StoredMessage message) {
-        return new OwnedRowWrites.Update("DELETE FROM " + place.message + THIS_ONE, List.copyOf(keyOf(message)));
+    static Sql deletion(TablePlace place, StoredMessage message) {
+        return new Sql(place.dialect.deleteByIds(place.message) + THIS_ONE, keyOf(message));
     }
 
     @Override
@@ -176,7 +173,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public boolean drop(StoredMessage message) {
-        String sql = "DELETE FROM " + table + THIS_ONE + " AND NOT " + hasChild("NOT c.removed");
+        String sql = forms.deleteByIds(table) + THIS_ONE + " AND NOT " + hasChild("NOT c.removed");
         return statements.of(Purpose.WRITE).write(sql, keyOf(message), owner.key(), message.receiver());
     }
 
@@ -189,16 +186,14 @@ public final class JdbcMessageTable implements MessageTable {
                         .putLong(id.getLeastSignificantBits())
                         .array())
                 .toList();
-        statements
-                .of(Purpose.WRITE)
-                .count(
-                        "DELETE FROM " + table + Owner.WHERE
-                                + " AND receiver = ANY (?) AND (due_at > 0 OR (failure IS NOT NULL AND retry_at < 0))"
-                                + " AND SUBSTRING(content FROM 18 FOR 16) IN (?" + ", ?".repeat(starts.size() - 1)
-                                + ")",
-                        owner.key(),
-                        new Statements.ArrayOf("varchar", ended.values().toArray(String[]::new)),
-                        starts);
+        deleteWhere(
+                owner,
+                forms.hasReceiver(ended.values())
+                        .and(Sql.of(
+                                "(due_at > 0 OR (failure IS NOT NULL AND retry_at < 0))"
+                                        + " AND SUBSTRING(content FROM 18 FOR 16) IN ("
+                                        + Sql.repeated("?", starts.size()) + ")",
+                                starts)));
     }
 
     @Override
@@ -206,30 +201,28 @@ public final class JdbcMessageTable implements MessageTable {
         if (!exists()) {
             return Set.of();
         }
-        String sql = "SELECT DISTINCT receiver FROM " + table + Owner.WHERE + " AND receiver = ANY (?) AND due_at ";
-        List<?> values = List.of(owner.key(), new Statements.ArrayOf("varchar", receivers.toArray(String[]::new)));
+        Sql named = forms.hasReceiver(receivers);
+        String sql = "SELECT DISTINCT receiver FROM " + table + Owner.WHERE + " AND " + named.text() + " AND due_at ";
+        List<?> values = List.of(owner.key(), named.values());
         long began = System.nanoTime();
         Set<String> found =
                 alsoDelayed ? names(sql + "= 0 UNION " + sql + "> 0", values, values) : names(sql + "= 0", values);
         if (alsoDelayed && StoreConnections.millisSince(began) > SLOW_LOOKUP_MILLIS && !advisedIndex.getAndSet(true)) {
+            List<String> scripts = dialect.messagesScripts();
             LOGGER.info(
                     "It was slow to look for delayed messages to children that expire. If the table '{}' lacks the index for that, create it{}",
                     table,
-                    ClusterSchema.howToRun(dialect.moreMessagesScript(), true));
+                    ClusterSchema.howToRun(scripts.get(scripts.size() - 1), true));
         }
         return found;
     }
 
     // ---- sweeps
 
-    /** Leaves no error in the server's log. */
     private boolean exists() {
         if (!exists) {
-            String sql = dialect == Dialect.POSTGRESQL
-                    ? "SELECT 1 WHERE to_regclass(?) IS NOT NULL"
-                    : "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE UPPER(REPLACE(?, '\"', '')) IN (UPPER(TABLE_SCHEMA || '.' || TABLE_NAME),"
-                            + " CASE WHEN TABLE_SCHEMA = CURRENT_SCHEMA THEN UPPER(TABLE_NAME) END)";
-            exists = statements.of(Purpose.READ).exists(sql, table);
+            Sql sql = forms.existenceOf(table);
+            exists = statements.of(Purpose.READ).exists(sql.text(), sql.values());
         }
         return exists;
     }
@@ -256,42 +249,22 @@ public final class JdbcMessageTable implements MessageTable {
         return updateBatch("failure = ? WHERE failure IS NULL", List.of(cause), some, List.of(owner.key(), type));
     }
 
-    /** Returns whether the batch was full. H2 would run a subquery again for each row that it changes. */
+    /** Returns whether the batch was full. */
     private boolean updateBatch(String change, List<?> values, String ids, List<?> ofIds) {
-        String sql = "UPDATE " + table + " SET " + change + " AND id = ANY ";
-        Statements.Runner writes = statements.of(Purpose.WRITE);
-        if (dialect == Dialect.POSTGRESQL) {
-            return writes.count(sql + "(ARRAY(" + ids + " FOR UPDATE SKIP LOCKED))", values, ofIds) == RELEASED_AT_ONCE;
-        }
-        List<Long> found = statements.of(Purpose.READ).query(ids, (row, number) -> row.getLong(1), ofIds);
-        return !found.isEmpty() && writes.count(sql + "(?)", values, arrayOf(found)) == RELEASED_AT_ONCE;
+        Sql update = new Sql(forms.updateByIds(table) + " SET " + change, values);
+        return forms.changeSelected(statements, update, new Sql(ids + forms.unlessLocked(), ofIds)) == RELEASED_AT_ONCE;
     }
 
     @Override
     public boolean releaseDelayed(long now) {
-        String due = "SELECT id FROM " + table + Owner.WHERE + " AND due_at > 0 AND due_at <= ? ORDER BY due_at"
-                + dialect.limit(RELEASED_AT_ONCE);
+        String due = "SELECT id FROM " + rows.byDueTime() + Owner.WHERE
+                + " AND due_at > 0 AND due_at <= ? ORDER BY due_at" + dialect.limit(RELEASED_AT_ONCE);
         return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
     }
 
-    /** PostgreSQL skips through the index from one receiver to the next, so a long backlog of one costs nothing. */
     @Override
     public List<Head> heads(String after, int limit) {
-        String due = " FROM " + table + Owner.WHERE + " AND due_at = 0 AND receiver > ";
-        String first = "SELECT receiver, retry_at" + due + "# ORDER BY receiver, id LIMIT 1";
-        boolean postgres = dialect == Dialect.POSTGRESQL;
-        String sql = postgres
-                ? "WITH RECURSIVE h AS ((" + first.replace("#", "?") + ") UNION ALL SELECT n.* FROM h, LATERAL ("
-                        + first.replace("#", "h.receiver") + ") n) SELECT * FROM h"
-                : "SELECT DISTINCT ON (receiver) receiver, retry_at, id" + due + "? ORDER BY receiver, id";
-        return statements
-                .of(Purpose.READ)
-                .query(
-                        sql + dialect.limit(limit),
-                        (row, number) -> new Head(row.getString(1), row.getLong(2)),
-                        owner.key(),
-                        after,
-                        postgres ? owner.key() : List.of());
+        return forms.heads(rows, after, limit);
     }
 
     // ---- operators
@@ -303,16 +276,19 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void setPaused(String type, boolean paused) {
-        if (paused != pausedTypes().contains(type)) {
+        if (paused == pausedTypes().contains(type)) {
+            return;
+        }
+        if (paused) {
             statements
                     .of(Purpose.WRITE)
                     .writeOrFail(
-                            paused
-                                    ? "INSERT INTO " + table + MessageInserts.INSERTED + " VALUES (?, ?, ?, 0, 0, ?)"
-                                    : "DELETE FROM " + table + DUE + " AND receiver = ?",
+                            "INSERT INTO " + table + MessageInserts.INSERTED + " VALUES (?, ?, ?, 0, 0, ?)",
                             pauses.key(),
                             type,
-                            paused ? List.of(new byte[0]) : List.of());
+                            new byte[0]);
+        } else {
+            deleteWhere(pauses, Sql.of("due_at = 0 AND receiver = ?", type));
         }
     }
 
@@ -323,11 +299,16 @@ public final class JdbcMessageTable implements MessageTable {
         return statements
                 .of(Purpose.READ)
                 .query(
-                        "SELECT COUNT(*) FILTER (WHERE " + due + " AND NOT " + dead
-                                + "), COUNT(*) FILTER (WHERE retry_at = 0 AND due_at > " + now
-                                + "), COUNT(*) FILTER (WHERE " + dead + "), COUNT(*) FILTER (WHERE due_at < 0),"
-                                + " COALESCE(MIN(due_since) FILTER (WHERE " + due + "), " + now + "), " + TYPE
-                                + " FROM " + table + Owner.WHERE + " GROUP BY " + TYPE,
+                        "SELECT "
+                                + RowSaves.each(
+                                        List.of(
+                                                due + " AND NOT (" + dead + ")",
+                                                "retry_at = 0 AND due_at > " + now,
+                                                dead,
+                                                "due_at < 0"),
+                                        "COUNT(CASE WHEN # THEN 1 END)")
+                                + ", COALESCE(MIN(CASE WHEN " + due + " THEN due_since END), " + now + "), " + TYPE
+                                + " AS receiver_type FROM " + table + Owner.WHERE + " GROUP BY receiver_type",
                         (row, number) -> Map.entry(
                                 row.getString(6),
                                 new MessageBacklog(
@@ -361,24 +342,33 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public int repeat(List<Long> ids) {
-        return changeFailed("UPDATE " + table + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL", ids);
+        return changeFailed(
+                forms.updateByIds(table) + " SET due_at = 0, attempts = 0, retry_at = 0, failure = NULL", ids);
     }
 
     @Override
     public int discard(List<Long> ids) {
-        return changeFailed("DELETE FROM " + table, ids);
+        return changeFailed(forms.deleteByIds(table), ids);
     }
 
     /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
     @Override
     public boolean deleteAll(String receiver) {
-        String sql = "DELETE FROM " + table + " WHERE id IN (SELECT id FROM " + table + Owner.WHERE
-                + " AND receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)"
-                + dialect.limit(DELETED_AT_ONCE) + ")";
+        return deleteWhere(
+                owner, Sql.of("receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)", receiver));
+    }
+
+    /** Returns whether there was a row. */
+    private boolean deleteWhere(Owner whose, Sql condition) {
+        Sql ids = Sql.of(
+                "SELECT id FROM " + table + Owner.WHERE + " AND " + condition.text() + dialect.limit(DELETED_AT_ONCE),
+                whose.key(),
+                condition.values());
+        Sql deletion = Sql.of(forms.deleteByIds(table) + " WHERE 1 = 1");
         long all = 0;
         long deleted;
         do {
-            deleted = statements.of(Purpose.WRITE).count(sql, owner.key(), receiver);
+            deleted = forms.changeSelected(statements, deletion, ids);
             all += deleted;
         } while (deleted > DELETED_AT_ONCE / 2); // the receiver may have deleted some of a full batch
         return all > 0;
@@ -386,15 +376,10 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void clear() {
-        statements
-                .of(Purpose.WRITE)
-                .count(
-                        "DELETE FROM " + table + " WHERE cluster_name = ? AND supervisor_name IN (?, ?)",
-                        owner.key(),
-                        pauses.supervisor());
+        List.of(owner, pauses).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
     }
 
     private int changeFailed(String change, List<Long> ids) {
-        return statements.once(Purpose.WRITE).change(change + FAILED + " AND id = ANY (?)", owner.key(), arrayOf(ids));
+        return statements.once(Purpose.WRITE).change(new Sql(change + FAILED, owner.key()).and(forms.hasId(ids)));
     }
 }

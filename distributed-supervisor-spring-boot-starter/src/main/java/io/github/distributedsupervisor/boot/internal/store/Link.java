@@ -97,9 +97,7 @@ final class Link {
     }
 
     void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Sql.execute(connection, sql);
     }
 
     /** Makes sure that no pool lends this connection again. */

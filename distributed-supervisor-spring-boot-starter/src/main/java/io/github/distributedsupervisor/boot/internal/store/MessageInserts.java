@@ -18,34 +18,38 @@ public final class MessageInserts {
 
     private final Statements statements;
     private final TablePlace place;
+    private final Tables tables;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
 
-    /** Inserts nothing in another database. The commit must be durable, because the receiver may act on another system. */
+    /** Inserts nothing in another database. */
     private final String inTransaction;
+
+    /** A node that only sends is not checked at its start. Until a send has succeeded, the table may still be created. */
+    private volatile boolean hasSent;
 
     MessageInserts(Statements statements, Tables tables, TablePlace place, Owner owner) {
         this.statements = statements;
         this.place = place;
+        this.tables = tables;
         this.table = tables.message();
         this.owner = owner;
         this.dialect = Objects.requireNonNull(statements.dialect());
-        this.inTransaction =
-                "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ? WHERE " + place.condition()
-                        + (dialect == Dialect.POSTGRESQL
-                                ? " AND concat(" + PostgresSettings.SYNCHRONOUS + ") IS NOT NULL"
-                                : "");
+        this.inTransaction = "INSERT INTO " + place.message + INSERTED + " SELECT ?, ?, ?, ?, ?, ?"
+                + place.dialect.sendingIf(place.condition());
     }
 
     /** In their order, and in the transaction of this connection. */
     public void on(Connection connection, List<NewMessage> messages) {
         NewMessage first = messages.get(0);
+        requireSafeServer(first);
         try {
             boolean sent = run(connection, messages) || (place.isReachedBy(connection) && run(connection, messages));
             if (!sent) {
                 throw TablePlace.otherDatabase(nothingSent(first), null);
             }
+            hasSent = true;
         } catch (SQLException thrown) {
             SQLException e = Objects.requireNonNullElse(
                     thrown.getNextException(), thrown); // that of a batch shows the arguments
@@ -59,8 +63,30 @@ public final class MessageInserts {
         }
     }
 
-    /** Inserts all or none. */
+    private void requireSafeServer(NewMessage message) {
+        if (!hasSent) {
+            place.dialect.requireSafeServer(
+                    "A durable message is to be sent to child '" + message.receiver() + "'",
+                    statements.of(Purpose.READ)::query,
+                    tables);
+        }
+    }
+
+    /** Inserts all, or none in another database. */
     private boolean run(Connection connection, List<NewMessage> messages) throws SQLException {
+        if (messages.size() == 1 || place.dialect.batchesSends()) {
+            return runChecked(connection, messages);
+        }
+        List<?> rest = messages.stream().skip(1).map(this::valuesOf).toList();
+        return runChecked(connection, messages.subList(0, 1))
+                && new Sql(insertInto(place.message, rest.size()), rest).runOn(connection, statements) > 0;
+    }
+
+    private static String insertInto(String target, int rows) {
+        return "INSERT INTO " + target + INSERTED + " VALUES " + Sql.repeated("(?, ?, ?, ?, ?, ?)", rows);
+    }
+
+    private boolean runChecked(Connection connection, List<NewMessage> messages) throws SQLException {
         String database = place.database();
         try (PreparedStatement statement = connection.prepareStatement(inTransaction)) {
             for (NewMessage message : messages) {
@@ -74,10 +100,10 @@ public final class MessageInserts {
     }
 
     void alone(NewMessage message) {
+        requireSafeServer(message);
         try {
-            statements
-                    .once(Purpose.WRITE)
-                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
+            statements.once(Purpose.WRITE).writeOrFail(insertInto(table, 1), valuesOf(message));
+            hasSent = true;
         } catch (DataAccessException e) {
             throw notSent(message, e.getCause(), e);
         }
@@ -104,7 +130,7 @@ public final class MessageInserts {
                             + " ALTER COLUMN id RESTART WITH n, where n is above the highest id",
                     cause);
         }
-        if (cause instanceof SQLException failure && RowInTransaction.lacksRights(failure)) {
+        if (cause instanceof SQLException failure && TurnFailures.lacksRights(failure)) {
             return new SupervisorException(
                     nothingSent(message) + ", because the table '" + table + "' may not be written. Grant INSERT"
                             + " on it to the user, and to each role that a transaction sets",

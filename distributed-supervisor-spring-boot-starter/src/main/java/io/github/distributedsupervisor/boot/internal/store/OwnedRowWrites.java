@@ -43,9 +43,6 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
     /** Stands for the version of a row that must not exist. */
     private static final Version NO_ROW = new Version(-1, -1, false);
 
-    /** A statement for one row, which any connection can run. */
-    record Update(String sql, List<Object> values) {}
-
     boolean hasArrays() {
         return upserts && statements.dialect() == Dialect.POSTGRESQL;
     }
@@ -82,42 +79,57 @@ record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String 
 
     /** MySQL tells only how many rows it has changed. If one is missing, all are saved once more, each alone. */
     private boolean savesAllOnMysql(List<Row> rows) {
-        String row = "SELECT ? AS new_name, "
+        String row = "SELECT ? AS new_name, ? AS old_revision, "
                 + each("? AS new_#").replace("? AS new_content", "CAST(? AS BINARY) AS new_content");
         String sql = "UPDATE (" + String.join(" UNION ALL ", Collections.nCopies(rows.size(), row))
                 + ") n STRAIGHT_JOIN " + tables.child() + " ON child_name = new_name SET updated_at = ?, "
-                + ASSIGNED_FROM_BATCH + Owner.WHERE + COVERS;
+                + ASSIGNED_FROM_BATCH + Owner.WHERE + COVERS + " AND revision >= old_revision";
         List<?> values = rows.stream()
                 .sorted(Comparator.comparing(each -> each.child().name()))
-                .map(each -> List.of(each.child().name(), valuesOf(each)))
+                .map(each -> List.of(each.child().name(), each.lowestRevision(), valuesOf(each)))
                 .toList();
         return writes().count(sql, values, RowSaves.now(), owner.key()) == rows.size();
     }
 
-    private boolean run(Update update) {
-        return writes().write(update.sql(), update.values());
+    private boolean run(Sql update) {
+        return writes().write(update.text(), update.values());
     }
 
-    private Update update(Row row, String condition, Object... values) {
+    private Sql update(Row row, String condition, Object... values) {
         return updateIn(tables.child(), row, condition, values);
     }
 
-    Update updateIn(String table, Row row, String condition, Object... values) {
+    Sql updateIn(String table, Row row, String condition, Object... values) {
         String sql = "UPDATE " + table + " SET updated_at = ?, " + ASSIGNED + Owner.WHERE + " AND child_name = ?"
                 + condition;
-        return new Update(
+        return new Sql(
                 sql,
                 List.of(RowSaves.now(), valuesOf(row), owner.key(), row.child().name(), List.of(values)));
     }
 
     List<Taken> take(List<Take> takes) {
         if (!hasArrays()) {
-            return takes.stream()
-                    .map(take -> take(take) ? Taken.WRITTEN : Taken.REFUSED)
-                    .toList();
+            return takes.stream().map(this::takeAlone).toList();
         }
         // the statement for one row is cheaper, but does not tell why it has changed nothing
         return takes.size() == 1 && take(takes.get(0)) ? List.of(Taken.WRITTEN) : takeOnPostgres(takes);
+    }
+
+    /** On MySQL, a take that waits for the row would hold a lock on the list of active nodes, and so delay all heartbeats. */
+    private Taken takeAlone(Take take) {
+        Version read = take.read();
+        if (statements.dialect() == Dialect.MYSQL && read != null) {
+            Statements.Runner reads = statements.of(Purpose.READ);
+            String row = "SELECT 1 FROM " + tables.child() + Owner.WHERE + " AND child_name = ?";
+            List<?> key = List.of(owner.key(), take.row().child().name());
+            if (!reads.exists(row + MysqlDialect.LOCK_OR_SKIP, key)) {
+                return reads.exists(
+                                row + " AND incarnation = ? AND revision = ?", key, read.incarnation(), read.revision())
+                        ? Taken.LOCKED
+                        : Taken.REFUSED;
+            }
+        }
+        return take(take) ? Taken.WRITTEN : Taken.REFUSED;
     }
 
     private Fence listed() {

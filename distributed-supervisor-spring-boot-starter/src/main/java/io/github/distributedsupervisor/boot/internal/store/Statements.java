@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,6 +75,11 @@ public final class Statements {
     @Nullable
     Dialect dialect() {
         return dialect;
+    }
+
+    /** Only in the database mode. */
+    TransactionDialect transactions() {
+        return Objects.requireNonNull(dialect).transactions();
     }
 
     /** What stands for an empty text in the database. Parameters are converted to it. */
@@ -159,6 +165,10 @@ public final class Statements {
                 }
                 return executed.getUpdateCount();
             });
+        }
+
+        int change(Sql sql) {
+            return change(sql.text(), sql.values());
         }
 
         /** Like {@link #write}, for a sign of life, which H2 need not force to the disk. */

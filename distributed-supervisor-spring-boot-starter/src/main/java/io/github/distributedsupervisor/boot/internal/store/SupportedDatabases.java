@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorS
 import io.github.distributedsupervisor.internal.support.LogText;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tells at the start that a database is not supported. */
@@ -26,6 +27,21 @@ public final class SupportedDatabases {
                                 + ", which works with PostgreSQL, MariaDB, MySQL and H2, but the database is " + product
                                 + ".",
                         "Use one of these for the store, or remove distributed-supervisor.cluster.type."));
+    }
+
+    /**
+     * Refuses a data source in whose transactions a turn cannot be safe.
+     *
+     * @param need who needs them, as the beginning of a sentence
+     */
+    public static void requireForTurns(String need, DataSource dataSource, Tables tables) {
+        TransactionDialect dialect = requireForMode(dataSource).transactions();
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        dialect.requireSafeServer(need, jdbc::query, tables);
+        jdbc.execute((ConnectionCallback<Boolean>) connection -> {
+            dialect.requireLimits(need, connection);
+            return true;
+        });
     }
 
     /** Without the database mode, other databases get portable SQL, unless they pass for a known one. */

@@ -18,36 +18,31 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public final class TablePlace {
 
-    private static final String POSTGRESQL_DATABASE =
-            "concat(current_database(), ' ', CAST(extract(epoch FROM pg_postmaster_start_time()) * 1000000 AS bigint))";
-    private static final String H2_DATABASE = "CONCAT(DATABASE(), ' ', DATABASE_PATH())";
-
-    /** A missing table or schema, in PostgreSQL and in H2. */
+    /** A missing table or schema. */
     private static final Pattern MISSING = Pattern.compile("42P01|3F000|42S0[234]|90079");
+
+    private static final int MYSQL_MISSING_SCHEMA = 1049;
 
     /** With their schemas. */
     final String child;
 
     final String message;
+    final TransactionDialect dialect;
 
     private final Statements statements;
-    private final boolean postgres;
 
     /** It changes when the server restarts or fails over. */
     private volatile String database = "";
 
-    /** Asks the database, if it is one that has transactional children. */
+    /** Asks the database. */
     public TablePlace(Statements statements, Tables tables) {
         this.statements = statements;
-        this.postgres = statements.dialect() == Dialect.POSTGRESQL;
-        boolean used = JdbcMessageTable.isSupported(statements);
-        boolean lacksSchema = used && tables.prefix().isEmpty();
+        this.dialect = statements.transactions();
+        boolean lacksSchema = tables.prefix().isEmpty();
         String schema = lacksSchema ? prefixOf(tables.child()).orElse("") : "";
         this.child = schema + tables.child();
         this.message = (lacksSchema ? prefixOf(tables.message()).orElse(schema) : "") + tables.message();
-        if (used) {
-            readDatabase();
-        }
+        readDatabase();
     }
 
     /** A text that is equal for data sources that lead to the same database now. */
@@ -59,18 +54,21 @@ public final class TablePlace {
     private static String databaseOf(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
         Dialect dialect = Dialect.ofProduct(product).orElse(null);
-        return dialect == Dialect.POSTGRESQL || dialect == Dialect.H2
-                ? String.valueOf(Connector.ask(connection, dialect == Dialect.H2 ? H2_DATABASE : POSTGRESQL_DATABASE))
-                : product;
+        return dialect == null
+                ? product
+                : String.valueOf(
+                        Connector.ask(connection, dialect.transactions().identity()));
+    }
+
+    /** False when the database does not tell. */
+    public static boolean isReplica(Connection connection) throws SQLException {
+        Dialect dialect = Dialect.of(connection).orElse(null);
+        return dialect != null && dialect.transactions().isReplica(connection);
     }
 
     private Optional<String> prefixOf(String table) {
-        List<String> schemas = postgres
-                ? ask(
-                        "SELECT nspname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = to_regclass(?)",
-                        table)
-                : ask("SELECT CURRENT_SCHEMA");
-        return schemas.stream().findFirst().map(name -> '"' + name.replace("\"", "\"\"") + "\".");
+        Sql schema = dialect.schemaOf(table);
+        return ask(schema.text(), schema.values()).stream().findFirst().map(name -> dialect.quoted(name) + ".");
     }
 
     private List<String> ask(String sql, Object... values) {
@@ -79,7 +77,7 @@ public final class TablePlace {
 
     /** Holds in the supervisor's database. Its one parameter is {@link #database}. */
     String condition() {
-        return (postgres ? POSTGRESQL_DATABASE : H2_DATABASE) + " = ?";
+        return dialect.identity() + " = ?";
     }
 
     String database() {
@@ -87,8 +85,7 @@ public final class TablePlace {
     }
 
     private String readDatabase() {
-        String read =
-                ask("SELECT " + (postgres ? POSTGRESQL_DATABASE : H2_DATABASE)).get(0);
+        String read = ask("SELECT " + dialect.identity()).get(0);
         database = read;
         return read;
     }
@@ -102,7 +99,8 @@ public final class TablePlace {
     /** Whether a statement has missed a table that the supervisor's database has. */
     boolean hasFailedElsewhere(SQLException failure, String table) {
         try {
-            return MISSING.matcher(String.valueOf(failure.getSQLState())).matches()
+            return (MISSING.matcher(String.valueOf(failure.getSQLState())).matches()
+                            || failure.getErrorCode() == MYSQL_MISSING_SCHEMA)
                     && ask("SELECT 1 FROM " + table + " WHERE 1 = 0").isEmpty();
         } catch (DataAccessException | StoreBusyException e) {
             return false;

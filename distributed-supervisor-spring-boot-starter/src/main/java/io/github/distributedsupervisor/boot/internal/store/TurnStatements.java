@@ -42,4 +42,7 @@ public interface TurnStatements {
             throws SQLException;
 
     default void confirm(Connection connection) throws SQLException {}
+
+    /** Gives the session the settings that it had before {@link #begin}. Called once, when the transaction has ended. */
+    default void restore(Connection connection) throws SQLException {}
 }

@@ -26,6 +26,7 @@ final class GuardedConnection implements InvocationHandler {
 
     final Connection target;
     private final ConnectionHolder holder;
+    private final Runnable beforeClose;
     private State state = State.GUARDED;
 
     private enum State {
@@ -34,7 +35,9 @@ final class GuardedConnection implements InvocationHandler {
         RELEASED
     }
 
-    GuardedConnection(ConnectionHolder holder) {
+    /** @param beforeClose runs if Spring skips {@code afterCompletion}, as it does after a checked exception of a callback */
+    GuardedConnection(ConnectionHolder holder, Runnable beforeClose) {
+        this.beforeClose = beforeClose;
         this.holder = holder;
         this.target = holder.getConnection();
         put(holder, proxyOf(this));
@@ -75,6 +78,9 @@ final class GuardedConnection implements InvocationHandler {
         }
         if (state == State.GUARDED && name.equals("rollback") && arguments == null) {
             state = State.ROLLED_BACK;
+        }
+        if (name.equals("close")) {
+            beforeClose.run();
         }
         return WatchedDataSource.invoke(method, target, arguments);
     }

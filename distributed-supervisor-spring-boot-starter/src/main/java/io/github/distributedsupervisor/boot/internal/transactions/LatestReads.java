@@ -1,10 +1,8 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.internal.support.LogText;
-import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -71,17 +69,9 @@ final class LatestReads {
         }
     }
 
-    /** {@code SHOW} takes no snapshot. */
     private static boolean isReplica(ConnectionHolder holder) {
         try {
-            DatabaseMetaData server = holder.getConnection().getMetaData();
-            if (!server.getDatabaseProductName().equals("PostgreSQL") || server.getDatabaseMajorVersion() < 14) {
-                return false;
-            }
-            try (Statement statement = holder.getConnection().createStatement();
-                    ResultSet answer = statement.executeQuery("SHOW in_hot_standby")) {
-                return answer.next() && answer.getString(1).equals("on");
-            }
+            return TablePlace.isReplica(holder.getConnection());
         } catch (SQLException | RuntimeException e) {
             LOGGER.debug("Cannot ask whether a server is a replica", e); // then the child's own query fails too
             return false;

@@ -1,16 +1,16 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.boot.internal.store.WriteProbe;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.lang.reflect.Method;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
@@ -52,10 +53,11 @@ final class OutsideSql {
             String method,
             String advice,
             boolean refuses,
-            AtomicReference<@Nullable SeparateSqlException> refused) {
+            AtomicReference<@Nullable SeparateSqlException> refused,
+            Map<TransactionExecution, WriteProbe> probes) {
 
         Watch(String child, String method, String advice, boolean refuses) {
-            this(child, method, advice, refuses, new AtomicReference<>());
+            this(child, method, advice, refuses, new AtomicReference<>(), new WeakHashMap<>(0));
         }
     }
 
@@ -132,19 +134,46 @@ final class OutsideSql {
         manager.addListener(new TransactionExecutionListener() {
 
             @Override
+            public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+                Watch watch = watches.get();
+                if (failure == null && watch != null && mustNotWrite(transaction, watch)) {
+                    watch.probes().put(transaction, probeOf(ofManager));
+                }
+            }
+
+            @Override
             public void beforeCommit(TransactionExecution transaction) {
                 Watch watch = watches.get();
                 if (watch != null
-                        && !reported.contains(watch.method())
-                        && transaction.isNewTransaction()
-                        && !transaction.isReadOnly()
-                        && !TurnTransaction.isOfTurn(transaction)
-                        && !(watch.refuses() && isIndependent(transaction))
-                        && hasWritten(transaction, ofManager)) {
+                        && mustNotWrite(transaction, watch)
+                        && hasWritten(
+                                transaction, ofManager, watch.probes().getOrDefault(transaction, WriteProbe.LATE))) {
                     report("in the transaction '" + transaction.getTransactionName() + "'");
                 }
             }
         });
+    }
+
+    private boolean mustNotWrite(TransactionExecution transaction, Watch watch) {
+        return !reported.contains(watch.method())
+                && transaction.isNewTransaction()
+                && !transaction.isReadOnly()
+                && !TurnTransaction.isOfTurn(transaction)
+                && !(watch.refuses() && isIndependent(transaction));
+    }
+
+    /** A lazy connection is left alone, because the application may not have chosen its database yet. */
+    private static WriteProbe probeOf(@Nullable DataSource source) {
+        try {
+            if (source != null
+                    && !source.isWrapperFor(LazyConnectionDataSourceProxy.class)
+                    && TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder) {
+                return WriteProbe.atBeginning(holder.getConnection());
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.debug("Cannot ask what a session has written", e);
+        }
+        return WriteProbe.LATE;
     }
 
     /** Whether a method has asked for this transaction with {@code REQUIRES_NEW}. Spring tells a listener only its name. */
@@ -165,7 +194,7 @@ final class OutsideSql {
     }
 
     /** Many services have {@code @Transactional} on methods that only read. True when the database cannot be asked. */
-    private static boolean hasWritten(TransactionExecution transaction, @Nullable DataSource source) {
+    private static boolean hasWritten(TransactionExecution transaction, @Nullable DataSource source, WriteProbe probe) {
         if (source == null
                 || !(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
             return true;
@@ -179,22 +208,10 @@ final class OutsideSql {
                 return connection.unwrap(SupervisorOfTest.NestedConnection.class).statements().stream()
                         .anyMatch(WatchedDataSource::writes);
             }
-            String id = switch (connection.getMetaData().getDatabaseProductName()) {
-                case "PostgreSQL" -> "txid_current_if_assigned()";
-                case "H2" -> "TRANSACTION_ID()";
-                default -> null;
-            };
-            return id == null || isAssigned(connection, id);
+            return probe.hasWritten(connection);
         } catch (SQLException e) {
             LOGGER.debug("Cannot ask whether a transaction has written", e);
             return false; // then it cannot commit either
-        }
-    }
-
-    private static boolean isAssigned(Connection connection, String id) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet answer = statement.executeQuery("SELECT " + id + " IS NOT NULL")) {
-            return answer.next() && answer.getBoolean(1);
         }
     }
 

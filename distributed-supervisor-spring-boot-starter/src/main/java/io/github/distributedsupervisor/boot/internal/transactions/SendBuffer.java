@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.MessageInserts;
-import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
 import java.lang.reflect.Method;
@@ -111,7 +111,7 @@ final class SendBuffer {
 
     /** Such a transaction can only roll back, at least to its last savepoint, which is older than all that has waited. */
     private static boolean isAborted(RuntimeException thrown) {
-        return thrown.getCause() instanceof SQLException cause && RowInTransaction.isAborted(cause);
+        return thrown.getCause() instanceof SQLException cause && TurnFailures.isAborted(cause);
     }
 
     void beforeCommit() {

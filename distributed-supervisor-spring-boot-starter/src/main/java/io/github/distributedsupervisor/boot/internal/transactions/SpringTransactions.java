@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
-import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -152,13 +152,13 @@ public record SpringTransactions(
         return failure instanceof CannotGetJdbcConnectionException
                 || (failure instanceof CannotCreateTransactionException
                         && !(failure instanceof NestedTransactionNotSupportedException))
-                || (failure instanceof SQLException sql && RowInTransaction.isPassing(sql));
+                || (failure instanceof SQLException sql && TurnFailures.isPassing(sql));
     }
 
     static boolean isConflict(Throwable failure) {
         return failure instanceof ConcurrencyFailureException
                 || failure.getClass().getName().equals(STALE_ENTITY)
-                || (failure instanceof SQLException sql && RowInTransaction.isLocked(sql));
+                || (failure instanceof SQLException sql && TurnFailures.isLocked(sql));
     }
 
     /** Hibernate has no class of its own for that. */
@@ -172,6 +172,6 @@ public record SpringTransactions(
                 || failure instanceof QueryTimeoutException
                 || failure instanceof TransactionTimedOutException
                 || isTimeoutOfHibernate(failure)
-                || (failure instanceof SQLException sql && RowInTransaction.isCancelled(sql));
+                || (failure instanceof SQLException sql && TurnFailures.isCancelled(sql));
     }
 }

@@ -2,9 +2,9 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.Borrower;
-import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
+import io.github.distributedsupervisor.boot.internal.store.Tables;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
@@ -45,6 +45,7 @@ public final class TransactionManagers {
     private final ConfigurableListableBeanFactory beanFactory;
     private final DataSource ofStore;
     private final Set<DataSource> withTables = ConcurrentHashMap.newKeySet();
+    private final Set<DataSource> safe = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final String table;
     private final IdentityHashMap<DataSource, Permits> permits = new IdentityHashMap<>();
@@ -81,12 +82,13 @@ public final class TransactionManagers {
 
     /** @param who names what is transactional, at the beginning of a sentence */
     void requireDatabase(String who) {
-        if (SupportedDatabases.requireForMode(ofStore) == Dialect.MYSQL) {
-            throw new InvalidSupervisorSetupException(
-                    who
-                            + " is transactional, which works with PostgreSQL and H2, but not with MySQL or MariaDB. There, a"
-                            + " deadlock that a method catches would let its state commit without its SQL.",
-                    "Use PostgreSQL, or remove transactional = true.");
+        requireSafe(who, ofStore);
+    }
+
+    private void requireSafe(String who, DataSource dataSource) {
+        if (!safe.contains(dataSource)) {
+            SupportedDatabases.requireForTurns(who + " is transactional", dataSource, new Tables(table));
+            safe.add(dataSource);
         }
     }
 
@@ -123,6 +125,7 @@ public final class TransactionManagers {
         }
         requireHeldConnection(who, manager);
         requireSameTable(who, dataSource);
+        requireSafe(who, dataSource);
         return new Manager(manager, dataSource, permitsOf(dataSource), warned, new AtomicBoolean());
     }
 

@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.boot.internal.store.RowInTransaction;
+import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
@@ -43,6 +43,7 @@ final class TurnTransaction implements Transaction {
 
     private final TransactionalMethods.Definition method;
     private final TurnStatements rows;
+    private final SessionLimits limits;
     private final AbstractTransactionStatus status;
     private final int limitSeconds;
     private final @Nullable String isolating;
@@ -58,9 +59,6 @@ final class TurnTransaction implements Transaction {
 
     /** What a step of the turn has thrown during the commit, which Hibernate and Spring would wrap. */
     private @Nullable RuntimeException failedStep;
-
-    /** The limit of the connection before the row was written; null until then. */
-    private @Nullable Integer usualMillis;
 
     private enum Stage {
         OPEN,
@@ -80,6 +78,7 @@ final class TurnTransaction implements Transaction {
         this.method = method;
         this.ofJob = ofJob;
         this.rows = rows;
+        this.limits = new SessionLimits(rows);
         this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
         this.isolating = isolating;
         if (isolating != null) {
@@ -103,7 +102,7 @@ final class TurnTransaction implements Transaction {
             transaction.prepare();
         } catch (RuntimeException | Error e) {
             transaction.rollBack();
-            if (isolating != null && e.getCause() instanceof SQLException sql && RowInTransaction.isTooLate(sql)) {
+            if (isolating != null && e.getCause() instanceof SQLException sql && TurnFailures.isTooLate(sql)) {
                 queriesFirst.set(true);
                 return begin(child, method, ofJob, rows, outside);
             }
@@ -126,7 +125,7 @@ final class TurnTransaction implements Transaction {
                     "the transaction manager of " + method.name()
                             + " does not share its JDBC connection. With JPA, set a JpaDialect that does, such as that of Hibernate");
         }
-        guard = new GuardedConnection(holder);
+        guard = new GuardedConnection(holder, limits::restore);
         TransactionSynchronizationManager.registerSynchronization(new First());
         session = OrmSession.of(method.manager().spring());
         if (session != null) {
@@ -134,7 +133,7 @@ final class TurnTransaction implements Transaction {
         }
         onConnection("begin", connection -> {
             isolate(connection);
-            rows.begin(connection, limitSeconds);
+            limits.begin(connection, limitSeconds);
             return true;
         });
     }
@@ -172,7 +171,7 @@ final class TurnTransaction implements Transaction {
         try (Statement statement = guard().target.createStatement()) {
             return !statement.execute("SELECT 1");
         } catch (SQLException e) {
-            return RowInTransaction.isAborted(e); // any other failure comes again at the commit
+            return TurnFailures.isAborted(e); // any other failure comes again at the commit
         }
     }
 
@@ -191,9 +190,7 @@ final class TurnTransaction implements Transaction {
             throw new BrokenTransactionException(child);
         }
         return onConnection("write the row of the child", connection -> {
-            usualMillis = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(
-                    Runnable::run, (int) TimeUnit.SECONDS.toMillis(Math.max(USUAL_SECONDS, limitSeconds)));
+            limits.limitAnswers(connection, Math.max(USUAL_SECONDS, limitSeconds));
             return rows.write(connection, child, row, handled);
         });
     }
@@ -275,6 +272,7 @@ final class TurnTransaction implements Transaction {
         } catch (RuntimeException e) {
             failedStep = e;
         }
+        limits.restore(); // the callbacks of the application may outlast them
     }
 
     /** Comes before the listeners of the application. */
@@ -308,15 +306,13 @@ final class TurnTransaction implements Transaction {
             } catch (SQLException | RuntimeException e) {
                 LOGGER.debug("The connection of a transaction is broken", e);
             }
+            limits.restore();
         }
 
         private void tidy(Connection connection) throws SQLException {
             // Spring does not roll back after each exception of a callback, and auto-commit would then commit.
             if (stage != Stage.COMMITTED && !connection.getAutoCommit()) {
                 connection.rollback();
-            }
-            if (usualMillis != null) { // not each pool resets the limit
-                connection.setNetworkTimeout(Runnable::run, usualMillis);
             }
         }
     }
@@ -327,7 +323,7 @@ final class TurnTransaction implements Transaction {
         return SpringTransactions.causesOf(failure).stream()
                 .anyMatch(each ->
                         (ofJob && (SpringTransactions.isConflict(each) || SpringTransactions.isOfDatabase(each)))
-                                || (each instanceof SQLException sql && RowInTransaction.isReadOnly(sql)));
+                                || (each instanceof SQLException sql && TurnFailures.isReadOnly(sql)));
     }
 
     /** Another provider of JPA than Hibernate may check its optimistic locks after the row is written. */
@@ -338,7 +334,7 @@ final class TurnTransaction implements Transaction {
         }
         return failure instanceof OptimisticLockingFailureException
                 || SpringTransactions.causesOf(failure).stream()
-                        .anyMatch(each -> each instanceof SQLException sql && RowInTransaction.isRefusal(sql));
+                        .anyMatch(each -> each instanceof SQLException sql && TurnFailures.isRefusal(sql));
     }
 
     @Override
@@ -373,7 +369,7 @@ final class TurnTransaction implements Transaction {
         try {
             return sql.run(guard().target);
         } catch (SQLException e) {
-            throw new UncategorizedSQLException(task + RowInTransaction.adviceOn(e), null, e);
+            throw new UncategorizedSQLException(task + TurnFailures.adviceOn(e), null, e);
         }
     }
 

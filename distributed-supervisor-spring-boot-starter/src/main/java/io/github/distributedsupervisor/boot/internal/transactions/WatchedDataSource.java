@@ -20,7 +20,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 final class WatchedDataSource extends DelegatingDataSource implements InfrastructureProxy {
 
     private static final Pattern WRITES = Pattern.compile(
-            "(?>\\s++|/\\*.*?\\*/|--[^\\n]*+)*+(WITH\\b.*?[()]\\s*)?(INSERT|UPDATE|DELETE|MERGE|TRUNCATE)\\b",
+            "(?>\\s++|/\\*.*?\\*/|--[^\\n]*+)*+(WITH\\b.*?[()]\\s*)?(INSERT|UPDATE|DELETE|MERGE|TRUNCATE|REPLACE(?!\\s*\\())\\b",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private final BooleanSupplier watches;

@@ -1,0 +1,39 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns and messages on H2. */
+final class H2Dialect extends TransactionDialect {
+
+    @Override
+    String identity() {
+        return "CONCAT(DATABASE(), ' ', DATABASE_PATH())";
+    }
+
+    @Override
+    Sql schemaOf(String table) {
+        return Sql.of("SELECT CURRENT_SCHEMA");
+    }
+
+    @Override
+    Sql existenceOf(String table) {
+        return Sql.of(
+                "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE UPPER(REPLACE(?, '\"', '')) IN (UPPER(TABLE_SCHEMA || '.' || TABLE_NAME),"
+                        + " CASE WHEN TABLE_SCHEMA = CURRENT_SCHEMA THEN UPPER(TABLE_NAME) END)",
+                table);
+    }
+
+    @Override
+    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+        return Connector.ask(connection, "TRANSACTION_ID()") != null;
+    }
+
+    @Override
+    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        return due.heads("SELECT DISTINCT ON (receiver) receiver, retry_at, id" + due.behind("?"), limit, after);
+    }
+}

@@ -1,0 +1,269 @@
+package io.github.distributedsupervisor.boot.internal.store;
+
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns and messages on MySQL and MariaDB. Only MariaDB runs a comment that begins with {@code M!}, and only MySQL one that begins
+ * with {@code !80000}. Rows are changed by their primary keys alone, because InnoDB locks all that a change reads, and the gaps too.
+ */
+final class MysqlDialect extends TransactionDialect {
+
+    /** Ends a query by primary key. Servers that are too old for transactional children wait instead. */
+    static final String LOCK_OR_SKIP = " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */";
+
+    /** It ends with its transaction. After a deadlock, the next statement would silently begin another one. */
+    private static final String SAVEPOINT = "SAVEPOINT distributed_supervisor_turn";
+
+    private static final int NO_SUCH_SAVEPOINT = 1305;
+
+    /** No setting ends with a transaction. The session keeps its own values in variables, which saves a round trip. */
+    private static final String KEEP = eachLimit("@supervisor_# = @@SESSION.#");
+
+    private static final String RESTORE = "SET " + eachLimit("SESSION # = @supervisor_#, @supervisor_# = NULL");
+    private static final String LIMIT_IDLING = eachIdleLimit("SESSION # = ?");
+    private static final String LIMIT_ALL = eachLimit("SESSION # = ?");
+
+    /** The highest limit that a server on Windows accepts. */
+    private static final int MOST_SECONDS = Integer.MAX_VALUE / 1_000;
+
+    /** No server has this limit by chance. */
+    private static final int PROBE_SECONDS = 4_321;
+
+    /** MariaDB turns a list of 1,000 values into a join, which may read the whole table. */
+    private static final int LONGEST_LIST = 500;
+
+    private static final int ROWS_FOR_EACH_HEAD = 8;
+
+    /** A host that stops reading a large result is not idle. MariaDB's own limits override {@code wait_timeout}. */
+    private static String eachIdleLimit(String text) {
+        return RowSaves.each(List.of("wait_timeout", "net_write_timeout"), text) + " /*M! , "
+                + RowSaves.each(
+                        List.of(
+                                "idle_transaction_timeout",
+                                "idle_write_transaction_timeout",
+                                "idle_readonly_transaction_timeout"),
+                        text)
+                + " */";
+    }
+
+    private static String eachLimit(String text) {
+        return RowSaves.each(List.of("innodb_lock_wait_timeout", "lock_wait_timeout"), text) + ", "
+                + eachIdleLimit(text);
+    }
+
+    private static String withTime(String limits, Duration time) {
+        return limits.replace(
+                "?", Long.toString(Math.min(MOST_SECONDS, time.plusMillis(999).toSeconds())));
+    }
+
+    /** Names the server, because one transaction can write to all its databases. */
+    @Override
+    String identity() {
+        return "HEX(CONCAT_WS(' ', @@hostname, @@port, @@datadir, @@GLOBAL.server_id /*!80000 , @@server_uuid */))";
+    }
+
+    @Override
+    Sql schemaOf(String table) {
+        return Sql.of("SELECT DATABASE()");
+    }
+
+    @Override
+    String quoted(String name) {
+        return '`' + name.replace("`", "``") + '`';
+    }
+
+    @Override
+    Sql existenceOf(String table) {
+        return inCatalog("1", "tables", table);
+    }
+
+    /** Selects what a view of the catalog has about a table. */
+    static Sql inCatalog(String columns, String view, String table) {
+        int dot = table.lastIndexOf('.');
+        return Sql.of(
+                        "SELECT " + columns + " FROM information_schema." + view + " WHERE table_name = ?",
+                        table.substring(dot + 1))
+                .and(
+                        dot < 0
+                                ? Sql.of("table_schema = DATABASE()")
+                                : Sql.of("table_schema = ?", table.substring(0, dot)));
+    }
+
+    @Override
+    boolean isReplica(Connection connection) throws SQLException {
+        return "0".equals(Connector.ask(connection, "CONCAT(@@read_only) IN ('0', 'OFF')"));
+    }
+
+    @Override
+    void requireSafeServer(String need, Lookup server, Tables tables) {
+        new MysqlRequirements(need, server).check(tables);
+    }
+
+    @Override
+    void requireLimits(String need, Connection connection) throws SQLException {
+        Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_ALL, Duration.ofSeconds(PROBE_SECONDS)));
+        String ignored;
+        try {
+            ignored = Connector.ask(
+                    connection,
+                    "CONCAT_WS(', ', " + eachLimit("IF(@@SESSION.# = " + PROBE_SECONDS + ", NULL, '#')") + ")");
+        } finally {
+            restore(connection);
+        }
+        if (!"".equals(ignored)) {
+            throw new InvalidSupervisorSetupException(
+                    need + ", but its connections ignore a change of " + ignored
+                            + ", as some proxies do. A paused node would keep its locks for hours.",
+                    "Connect to the server directly, or through a proxy that passes the settings of a session on.");
+        }
+    }
+
+    @Override
+    void begin(Connection connection, RowInTransaction turn, int idleSeconds) throws SQLException {
+        if (turn.hasMethod()) {
+            Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_IDLING, Duration.ofSeconds(idleSeconds)));
+            Sql.execute(connection, SAVEPOINT);
+        } else {
+            Sql.execute(connection, "SET " + KEEP + ", " + withTime(LIMIT_ALL, turn.lease()));
+        }
+    }
+
+    @Override
+    List<Integer> write(Connection connection, RowInTransaction turn, List<Sql> changes, String child)
+            throws SQLException {
+        if (turn.hasMethod()) {
+            requireSameTransaction(connection, child);
+            Sql.execute(connection, "SET " + withTime(LIMIT_ALL, turn.lease()));
+        }
+        return super.write(connection, turn, changes, child);
+    }
+
+    private static void requireSameTransaction(Connection connection, String child) throws SQLException {
+        try {
+            Sql.execute(connection, "RELEASE " + SAVEPOINT);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != NO_SUCH_SAVEPOINT) {
+                throw e;
+            }
+            throw new BrokenTransactionException(
+                    child,
+                    "its transaction has ended in the middle of its method. Either its code has caught a deadlock"
+                            + " or rolled back the connection, which has undone its earlier SQL: let that exception pass."
+                            + " Or a statement has committed that SQL, as TRUNCATE, CREATE, ALTER, ANALYZE, LOCK TABLES and"
+                            + " START TRANSACTION do: run it outside the child");
+        }
+    }
+
+    @Override
+    void restore(Connection connection) throws SQLException {
+        Sql.execute(connection, RESTORE);
+    }
+
+    /** Counts the statements of the session, because only an administrator may ask about a transaction. */
+    @Override
+    Long writesSoFar(Connection connection) throws SQLException {
+        long sum = 0;
+        try (Statement statement = connection.createStatement();
+                ResultSet counts = statement.executeQuery(
+                        "SHOW SESSION STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select', 'Com_replace', 'Com_replace_select',"
+                                + " 'Com_update', 'Com_update_multi', 'Com_delete', 'Com_delete_multi', 'Com_load', 'Com_truncate')")) {
+            while (counts.next()) {
+                sum += counts.getLong(2);
+            }
+        }
+        return sum;
+    }
+
+    @Override
+    boolean hasWritten(Connection connection, @Nullable Long writesBefore) throws SQLException {
+        return !writesSoFar(connection).equals(writesBefore);
+    }
+
+    @Override
+    String sendingIf(String condition) {
+        return " FROM DUAL WHERE " + condition;
+    }
+
+    @Override
+    boolean batchesSends() {
+        return false;
+    }
+
+    /** That depends on the driver's {@code useAffectedRows}. */
+    @Override
+    boolean countsUnchangedRows() {
+        return false;
+    }
+
+    /** The statistics of a queue are always out of date. */
+    @Override
+    String byDueTime(String table) {
+        return table + " FORCE INDEX (supervised_message_due)";
+    }
+
+    @Override
+    String updateByIds(String table) {
+        return "UPDATE " + table + " FORCE INDEX (PRIMARY)";
+    }
+
+    /** Only the form for several tables takes a hint. */
+    @Override
+    String deleteByIds(String table) {
+        return "DELETE " + table + " FROM " + table + " FORCE INDEX (PRIMARY)";
+    }
+
+    @Override
+    Sql anyOf(String column, Statements.ArrayOf values) {
+        return in(column, "?", List.of((Object[]) values.elements()));
+    }
+
+    @Override
+    Sql isOneOf(List<StoredMessage> messages) {
+        return in(
+                "(id, due_since)",
+                "(?, ?)",
+                messages.stream()
+                        .map(each -> List.of(each.id(), each.dueSince()))
+                        .toList());
+    }
+
+    private static <T> Sql in(String columns, String marks, List<T> values) {
+        StringJoiner lists = new StringJoiner(" OR ", "(", ")").setEmptyValue("FALSE");
+        Portions.split(values, LONGEST_LIST)
+                .forEach(some -> lists.add(columns + " IN (" + Sql.repeated(marks, some.size()) + ")"));
+        return new Sql(lists.toString(), values);
+    }
+
+    /** Each page begins behind the last receiver, and so skips its backlog. The pages shrink while they bring few receivers. */
+    @Override
+    List<MessageTable.Head> heads(DueMessages due, String after, int limit) {
+        Map<String, MessageTable.Head> heads = new LinkedHashMap<>();
+        String last = after;
+        int rows = limit;
+        while (heads.size() < limit) {
+            int known = heads.size();
+            List<MessageTable.Head> page = due.heads("SELECT receiver, retry_at" + due.behind("?"), rows, last);
+            page.forEach(head -> heads.putIfAbsent(head.receiver(), head));
+            if (page.size() < rows) {
+                break;
+            }
+            last = page.get(rows - 1).receiver();
+            rows = Math.min(limit, ROWS_FOR_EACH_HEAD * (heads.size() - known));
+        }
+        return heads.values().stream().limit(limit).toList();
+    }
+}
