@@ -50,6 +50,11 @@
       <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- What CompareBenchmark compares with. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>

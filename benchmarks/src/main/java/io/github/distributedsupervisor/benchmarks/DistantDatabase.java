@@ -16,8 +16,7 @@ final class DistantDatabase implements AutoCloseable {
 
     private static final long DELAY_NANOS = 1_000_000;
 
-    private final URI server =
-            URI.create(System.getProperty(StarterApplication.URL).substring("jdbc:".length()));
+    private final URI server = URI.create(DatabaseServer.current().url().substring("jdbc:".length()));
     private final String name = "d" + UUID.randomUUID().toString().replace("-", "");
     private final ServerSocket entrance = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
     private final LongAdder roundTrips = new LongAdder();
@@ -37,7 +36,7 @@ final class DistantDatabase implements AutoCloseable {
 
     /** The option that points a process at this database. */
     String option(boolean throughProxy) {
-        return "-Dspring.datasource.url=jdbc:postgresql://127.0.0.1:"
+        return "-Dspring.datasource.url=jdbc:" + server.getScheme() + "://127.0.0.1:"
                 + (throughProxy ? entrance.getLocalPort() : server.getPort()) + "/" + name;
     }
 

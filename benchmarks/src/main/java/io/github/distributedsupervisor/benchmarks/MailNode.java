@@ -58,7 +58,7 @@ final class MailNode {
         mailer = context.getBean(Mailers.Mailer.class);
         jdbc = context.getBean(JdbcTemplate.class);
         transaction = context.getBean(TransactionTemplate.class);
-        jdbc.execute("CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY)");
+        DatabaseServer.current().create(jdbc, "CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY)");
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -89,7 +89,7 @@ final class MailNode {
                 IntStream.range(0, count / 1_000)
                         .forEach(i -> transaction.executeWithoutResult(status -> mailer.sendAll(
                                 Stream.generate(MailNode::newEvent).limit(1_000).toList())));
-                jdbc.execute("VACUUM ANALYZE " + mailer.table());
+                jdbc.execute(DatabaseServer.current().analyze + mailer.table());
                 return perSecond(count, () -> mailer.setPaused(false));
             }
             case SEPARATE -> separate();

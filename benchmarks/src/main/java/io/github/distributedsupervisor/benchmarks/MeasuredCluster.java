@@ -49,9 +49,9 @@ final class MeasuredCluster implements AutoCloseable {
                 classPath, kind.getDeclaringClass().getEnclosingClass(), kind.name(), Integer.toString(size));
         builder.command().addAll(1, Loopback.options(port, first));
         builder.command().addAll(1, options);
-        String url = System.getProperty(StarterApplication.URL);
+        String url = System.getProperty(DatabaseServer.current().property);
         if (url != null) {
-            builder.command().add(1, "-D" + StarterApplication.URL + "=" + url);
+            builder.command().add(1, "-D" + DatabaseServer.current().property + "=" + url);
         }
         return builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }

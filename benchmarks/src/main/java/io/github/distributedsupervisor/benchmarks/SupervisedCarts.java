@@ -38,7 +38,7 @@ final class SupervisedCarts implements Carts {
     /** For statements beside the nodes. */
     static JdbcTemplate database() {
         return new JdbcTemplate(
-                new DriverManagerDataSource(System.getProperty(StarterApplication.URL), "postgres", ""));
+                new DriverManagerDataSource(DatabaseServer.current().url(), DatabaseServer.current().user, ""));
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class TransactionBenchmark {
     private static final int WARM_UP = Integer.getInteger("warm-up", 6);
     private static final int ROUNDS = Integer.getInteger("rounds", 11);
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
+    private static final double MYSQL_TARGET = 0.5;
     private static final String PROFILE = "transactions";
     private static final String PLAIN = ", plain";
     private static final List<Load> LOADS = List.of(
@@ -45,10 +46,14 @@ public final class TransactionBenchmark {
         HostProcess.endOnFailure();
         HostProcess.takeProperties(arguments);
         JdbcTemplate database = SupervisedCarts.database();
-        database.execute("CREATE TABLE account (id TEXT PRIMARY KEY, balance BIGINT NOT NULL)");
-        database.execute(
-                "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL)");
-        database.execute("INSERT INTO account SELECT 'plain-' || generate_series(0, 15), 0");
+        DatabaseServer.current()
+                .create(database, "CREATE TABLE account (id TEXT PRIMARY KEY, balance BIGINT NOT NULL)");
+        DatabaseServer.current()
+                .create(
+                        database,
+                        "CREATE TABLE booking (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL)");
+        IntStream.range(0, 16)
+                .forEach(number -> database.update("INSERT INTO account VALUES (?, 0)", "plain-" + number));
         ApplicationContext context = start(Application.class, PROFILE);
         DistributedSupervisor supervisor = context.getBean(DistributedSupervisor.class);
         LockedAccounts locked = context.getBean(LockedAccounts.class);
@@ -75,7 +80,10 @@ public final class TransactionBenchmark {
             List<Double> plain = figures.of(load.name() + PLAIN);
             Figures.print(load.name() + ", calls/s", Rounds.median(own));
             Figures.print(load.name() + PLAIN + " transactions/s", Rounds.median(plain));
-            Figures.print(load.name() + ", ratio (target " + load.target() + ")", Figures.ratio(own, plain));
+            Figures.print(
+                    load.name() + ", ratio (target "
+                            + (DatabaseServer.current() == DatabaseServer.MYSQL ? MYSQL_TARGET : load.target()) + ")",
+                    Figures.ratio(own, plain));
         }
         HostProcess.end();
     }
@@ -86,8 +94,8 @@ public final class TransactionBenchmark {
                 .properties(
                         "spring.main.banner-mode=off",
                         "logging.config=classpath:logback-warnings.xml",
-                        "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
-                        "spring.datasource.username=postgres",
+                        "spring.datasource.url=" + DatabaseServer.current().url(),
+                        "spring.datasource.username=" + DatabaseServer.current().user,
                         "distributed-supervisor.defaults=v0.5",
                         "distributed-supervisor.call-timeout=1m",
                         "distributed-supervisor.cluster.type=database",
