@@ -20,7 +20,7 @@
     ./mvnw -Pcompatibility -pl tests/compatibility-tests -am -DskipUnitTests verify
     With -Dapplication.spring-boot=4.0.7 or 3.5.9, only the applications have that version; the starter is built as always.
     The tests with JPA use H2, or the PostgreSQL that .ci/postgresql starts for that command. Those of transactional children
-    run only with that PostgreSQL, and need PgBouncer. One of them needs .ci/mariadb.
+    run only with that PostgreSQL, and need PgBouncer. The contract against plain Spring also runs behind .ci/mariadb.
   -->
 
   <properties>
@@ -102,6 +102,11 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,6 +11,9 @@ import org.awaitility.core.ConditionFactory;
 /** Starts applications without a web server. */
 public final class Clusters {
 
+    /** The condition for a test that needs {@link #server}. */
+    public static final String HAS_SERVER = "io.github.distributedsupervisor.boot.Clusters#hasServer";
+
     private Clusters() {}
 
     public static SupervisorCluster start(Class<?> application, int nodes, List<String> properties) {
@@ -40,6 +43,19 @@ public final class Clusters {
     public static List<String> h2() {
         return List.of("spring.datasource.url=jdbc:h2:mem:" + UUID.randomUUID()
                 + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000;QUERY_CACHE_SIZE=64");
+    }
+
+    public static boolean hasServer() {
+        return System.getProperty("postgresql.url") != null || System.getProperty("mariadb.url") != null;
+    }
+
+    /** The database of {@code .ci/postgresql}, or otherwise that of {@code .ci/mariadb}. */
+    public static List<String> server() {
+        return System.getProperty("postgresql.url") != null
+                ? postgresql()
+                : List.of(
+                        "spring.datasource.url=" + System.getProperty("mariadb.url"),
+                        "spring.datasource.username=root");
     }
 
     public static List<String> postgresql() {

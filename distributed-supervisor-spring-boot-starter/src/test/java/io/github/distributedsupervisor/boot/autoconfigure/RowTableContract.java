@@ -120,10 +120,9 @@ abstract class RowTableContract {
     void saveOfATransactionalChildReplacesOnlyTheRevisionBefore(boolean together) {
         withTable(table -> {
             create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5));
-            boolean shares = together && table.takesTogether(); // MySQL has no such children
 
             assertThat(run(
-                            shares,
+                            together,
                             table::save,
                             List.of(transactional("a", 5), transactional("b", 6), transactional("c", 7))))
                     .containsExactly(true, true, false);
@@ -295,10 +294,9 @@ abstract class RowTableContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void takeOnPostgresSkipsALockedRow(boolean together) {
-        assumeTrue(database().url().startsWith("jdbc:postgresql:"));
+    void takeSkipsALockedRow(boolean together) {
         withTable(table -> {
-            assumeTrue(table.takesTogether());
+            assumeTrue(table.takesTogether() || database().url().matches("jdbc:(mysql|mariadb):.*"));
             create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5));
             List<Take> takes = List.of(
                     new Take(running("a", 6, 9), version(5, 5), ANY),
@@ -307,10 +305,13 @@ abstract class RowTableContract {
             JdbcTemplate sql = database().sql();
 
             new TransactionTemplate(new JdbcTransactionManager(sql.getDataSource())).executeWithoutResult(locking -> {
-                assertThat(sql.queryForList(
-                                "SELECT 1 FROM supervised_child WHERE cluster_name = ? AND child_name <> 'b' FOR UPDATE",
-                                cluster))
-                        .hasSize(2);
+                for (String name : List.of("a", "c")) {
+                    assertThat(sql.queryForList(
+                                    "SELECT 1 FROM supervised_child WHERE cluster_name = ? AND supervisor_name = 'rooms' AND child_name = ? FOR UPDATE",
+                                    cluster,
+                                    name))
+                            .hasSize(1);
+                }
                 assertThat(run(together, table::take, takes))
                         .containsExactly(Taken.LOCKED, Taken.WRITTEN, Taken.REFUSED);
             });

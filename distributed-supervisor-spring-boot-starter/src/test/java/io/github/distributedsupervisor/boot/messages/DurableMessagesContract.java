@@ -52,8 +52,7 @@ abstract class DurableMessagesContract {
         jdbc = post.node(0).applicationContext().getBean(JdbcTemplate.class);
         transaction = post.node(0).applicationContext().getBean(TransactionTemplate.class);
         operations = post.node(1).supervisor().operations().messages();
-        jdbc.execute(
-                "create table if not exists booked (id bigint generated always as identity, log varchar(99), line varchar(99))");
+        jdbc.execute("create table if not exists booked (id serial, log varchar(99), line varchar(99))");
     }
 
     @AfterAll

@@ -107,7 +107,7 @@ class Stage {
 
     static void createTable(ApplicationContext context) {
         context.getBean(JdbcTemplate.class)
-                .execute("create table if not exists program_mark (id bigint generated always as identity,"
+                .execute("create table if not exists program_mark (id serial,"
                         + " program varchar(36), aspect varchar(20), mark varchar(20), primary key (program, id))");
     }
 }

@@ -1,32 +1,65 @@
 package io.github.distributedsupervisor.compatibility.plainspring;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A new database: in the PostgreSQL of {@code .ci/postgresql}, or otherwise in H2. */
+/** A new database: in the server of {@code .ci/postgresql} or {@code .ci/mariadb}, or otherwise in H2. */
 final class Database implements AutoCloseable {
 
     static final String POSTGRESQL = "postgresql.url";
-    static final String USER = "postgres";
+    static final boolean MYSQL = System.getProperty(POSTGRESQL) == null && System.getProperty("mariadb.url") != null;
+    static final String USER = MYSQL ? "root" : "postgres";
     static final String NOTES = "note (subject varchar(99), content varchar(99))";
 
-    private static final String SERVER = System.getProperty(POSTGRESQL);
+    private static final String SERVER = System.getProperty(MYSQL ? "mariadb.url" : POSTGRESQL);
 
-    final String name = "office_" + UUID.randomUUID().toString().replace("-", "");
-    final String url =
-            SERVER == null ? "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1" : SERVER.replaceFirst("\\w+$", name);
+    final String name;
+    final String url;
 
     /** Has connections of its own, so it sees only what is committed. */
-    final JdbcTemplate sql = connect(url);
+    final JdbcTemplate sql;
+
+    private final String server;
 
     Database() {
-        if (SERVER != null) {
-            connect(SERVER).execute("create database " + name);
+        this(SERVER, newName());
+    }
+
+    private Database(String server, String name) {
+        this.name = name;
+        this.server = server;
+        this.url = server == null ? "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1" : server.replaceFirst("\\w+$", name);
+        this.sql = connect(url);
+        if (server != null) {
+            connect(server).execute("create database " + name);
         }
         sql.execute("create table " + NOTES);
+    }
+
+    /** One that shares no transaction with the others. On MySQL, that takes another server. */
+    static Database apart() {
+        return apartAs(newName());
+    }
+
+    /** Has the name of this one too, where that is possible. */
+    Database twin() {
+        return apartAs(MYSQL ? name : newName());
+    }
+
+    private static Database apartAs(String name) {
+        return new Database(
+                MYSQL
+                        ? Objects.requireNonNull(System.getProperty("mariadb.other-url"), "add .ci/mariadb --other")
+                        : SERVER,
+                name);
+    }
+
+    private static String newName() {
+        return "office_" + UUID.randomUUID().toString().replace("-", "");
     }
 
     private static JdbcTemplate connect(String url) {
@@ -34,12 +67,16 @@ final class Database implements AutoCloseable {
     }
 
     static String platform() {
-        return SERVER == null ? "h2" : "postgresql";
+        return SERVER == null ? "h2" : MYSQL ? "mysql" : "postgresql";
     }
 
     DataSource inNewSchema(String schema) {
-        sql.execute("create schema " + schema + "; create table " + schema + "." + NOTES);
-        return connect(url + (SERVER == null ? ";SCHEMA=" : "?currentSchema=") + schema)
+        sql.execute("create schema " + schema);
+        sql.execute("create table " + schema + "." + NOTES);
+        return connect(
+                        MYSQL
+                                ? url.replace(name, schema)
+                                : url + (SERVER == null ? ";SCHEMA=" : "?currentSchema=") + schema)
                 .getDataSource();
     }
 
@@ -56,7 +93,7 @@ final class Database implements AutoCloseable {
         if (SERVER == null) {
             sql.execute("drop all objects");
         } else {
-            connect(SERVER).execute("drop database " + name + " with (force)");
+            connect(server).execute("drop database " + name + (MYSQL ? "" : " with (force)"));
         }
     }
 }

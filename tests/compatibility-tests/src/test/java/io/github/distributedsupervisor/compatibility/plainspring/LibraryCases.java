@@ -2,13 +2,16 @@ package io.github.distributedsupervisor.compatibility.plainspring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import jakarta.persistence.LockModeType;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -20,7 +23,9 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Hibernate, Envers, jOOQ and MyBatis in the transaction of a child, and the cost and the failures of sends. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -130,6 +135,37 @@ abstract class LibraryCases {
     }
 
     @Test
+    void receiversWhoseIdsDifferInCaseAccentsOrTrailingSpacesStayApart() throws Exception {
+        List<String> ids = Stream.of("e", "E", "é", "e ", "e  ")
+                .map(end -> script.id + end)
+                .toList();
+
+        for (String id : ids) {
+            office.supervisor.messages().to("desk", id, Desk.class).runMessage(script.id);
+        }
+
+        Office.await()
+                .untilAsserted(() -> assertThat(ids)
+                        .allMatch(id ->
+                                office.supervisor.entity("desk", id, Desk.class).count() == 1));
+    }
+
+    @Test
+    void anEntityMayReadInTheTransactionOfABeanButNotWrite() throws Exception {
+        TransactionTemplate ofBean = new TransactionTemplate(office.context.getBean(JdbcTransactionManager.class));
+        script.annotations = true;
+        script.method = () -> ofBean.execute(status -> script.runs.size() == 1
+                ? office.note(script, "apart")
+                : office.jdbc.queryForList("select distinct content from note").size());
+
+        assertThatThrownBy(() -> office.child(script).runWithoutTransaction(script.id))
+                .hasMessageContaining("would commit apart");
+        office.child(script).runWithoutTransaction(script.id);
+
+        assertThat(office.database.notes(script)).isEmpty();
+    }
+
+    @Test
     void theCacheOfMyBatisKeepsNothingOfAFailedCommit() {
         OfficeApplication.Notes notes = office.context.getBean(OfficeApplication.Notes.class);
         script.method = () -> {
@@ -188,6 +224,7 @@ abstract class LibraryCases {
 
     @Test
     void aSendWithASequenceThatIsBehindFails() throws Exception {
+        assumeFalse(Database.MYSQL, "AUTO_INCREMENT cannot be set below the highest id");
         office.supervisor
                 .messages()
                 .after(Duration.ofDays(1))

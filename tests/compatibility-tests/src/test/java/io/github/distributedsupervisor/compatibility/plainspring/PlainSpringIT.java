@@ -4,11 +4,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Plain Spring is the oracle for transactional children and durable messages. Runs on H2, or with {@code .ci/postgresql}. */
+/** Plain Spring is the oracle for transactional children and durable messages. Runs on H2, or with {@code .ci/postgresql} or {@code .ci/mariadb}. */
 @DisabledIfSystemProperty(named = "application.spring-boot", matches = "3\\..*")
 class PlainSpringIT {
+
+    private static final String ON_MYSQL =
+            "io.github.distributedsupervisor.compatibility.plainspring.PlainSpringIT#isOnMysql";
 
     private static Office running;
 
@@ -75,5 +79,17 @@ class PlainSpringIT {
         OnPostgres() {
             super(running);
         }
+    }
+
+    @Nested
+    @EnabledIf(ON_MYSQL)
+    class OnMysql extends MysqlCases {}
+
+    @Nested
+    @EnabledIf(ON_MYSQL)
+    class WithUnsafeMysql extends MysqlRefusalCases {}
+
+    static boolean isOnMysql() {
+        return Database.MYSQL;
     }
 }

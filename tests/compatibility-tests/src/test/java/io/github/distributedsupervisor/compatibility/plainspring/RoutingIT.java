@@ -82,10 +82,10 @@ class RoutingIT {
     @BeforeAll
     static void start() {
         Database main = new Database();
-        replica = new Database();
+        replica = Database.apart();
         replica.sql.execute(
                 "create table item (id varchar(99), code varchar(99), tenant varchar(99), version bigint, points int)");
-        copy = new Database();
+        copy = main.twin();
         Stream.of("schema", "records", "messages")
                 .forEach(part -> new ResourceDatabasePopulator(
                                 new ClassPathResource("io/github/distributedsupervisor/boot/store/" + part + "-"

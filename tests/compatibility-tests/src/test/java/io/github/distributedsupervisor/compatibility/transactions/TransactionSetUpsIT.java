@@ -26,8 +26,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class TransactionSetUpsIT {
 
-    private static final String MARIADB = "mariadb.url";
-
     private final Shop shop = new Shop();
 
     @AfterEach
@@ -51,16 +49,6 @@ class TransactionSetUpsIT {
                     .hasStackTraceContaining("transaction manager")
                     .hasStackTraceContaining("another DataSource");
         }
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = MARIADB, matches = ".+")
-    void mariaDbIsRefused() {
-        assertThatThrownBy(() -> shop.start(
-                        "spring.datasource.url=" + System.getProperty(MARIADB), "spring.datasource.username=root"))
-                .hasStackTraceContaining("transactional")
-                .hasStackTraceContaining("MariaDB")
-                .hasStackTraceContaining("PostgreSQL");
     }
 
     /** PostgreSQL refuses an isolation level after a savepoint, which the driver sets before most statements then. */

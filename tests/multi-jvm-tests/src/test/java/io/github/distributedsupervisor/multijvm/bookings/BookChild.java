@@ -50,7 +50,7 @@ abstract class BookChild implements Book, Child {
     @Override
     @Transactional
     public long addSlowly(String key, long amount) {
-        sql.execute("select pg_sleep(0.05)");
+        sql.execute(BookingSql.ofNode().pause());
         return book(key, amount);
     }
 

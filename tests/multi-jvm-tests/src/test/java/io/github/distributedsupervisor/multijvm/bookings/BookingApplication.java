@@ -33,19 +33,6 @@ public class BookingApplication {
 
     public static final int POOL_SIZE = 10;
 
-    /** No constraint refuses a second row for a key or a due time. The slow commit outlasts the wait of its host. */
-    public static final String TABLES = """
-            create table booking (id bigserial primary key, child text, request text, amount bigint, total bigint);
-            create table balance (child text primary key, total bigint);
-            create table job_run (due bigint);
-            create table sent (id bigserial, request text primary key, sender text, receiver text);
-            create table mailed (request text, id text);
-            create table slow_commit ();
-            create function sleep() returns trigger language plpgsql as 'begin perform pg_sleep(12); return null; end';
-            create constraint trigger sleep after insert on slow_commit initially deferred
-              for each row execute function sleep();
-            """;
-
     /** Gives up soon, so that a short outage fails many turns. */
     @Bean
     HikariDataSource dataSource(@Value("${spring.datasource.url}") String url) {

@@ -24,10 +24,7 @@ class RowChild extends BookChild {
     @Override
     long book(String key, long amount) {
         super.book(key, amount);
-        sql.update(
-                "insert into balance values (?, ?) on conflict (child) do update set total = excluded.total",
-                context.name(),
-                total);
+        sql.update(BookingSql.ofNode().saveBalance(), context.name(), total);
         return total;
     }
 }

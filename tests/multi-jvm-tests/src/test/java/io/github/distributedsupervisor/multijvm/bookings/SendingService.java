@@ -11,7 +11,7 @@ record SendingService(DistributedSupervisor supervisor, JdbcTemplate sql, Transa
         String receiver = Purse.receiverOf(key);
         transaction.executeWithoutResult(status -> {
             if (sql.update(
-                            "insert into sent (request, sender, receiver) values (?, ?, ?) on conflict do nothing",
+                            BookingSql.insertUnlessPresent("into sent (request, sender, receiver) values (?, ?, ?)"),
                             key,
                             sender,
                             receiver)

@@ -12,8 +12,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Holds one turn at a {@link Point}, until the test has caused its fault. */
 final class Traps {
 
-    private static final String SLOW_COMMITS = "select pid from pg_stat_activity where wait_event = 'PgSleep'";
-
     private final AtomicReference<@Nullable Trap> armed = new AtomicReference<>();
     private final JdbcTemplate sql;
     private volatile CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -31,7 +29,9 @@ final class Traps {
         armed.set(trap);
         String turn = trap.caught().join();
         if (point == Point.IN_COMMIT) {
-            await("the slow commit").until(() -> !sql.queryForList(SLOW_COMMITS).isEmpty());
+            await("the slow commit")
+                    .until(() ->
+                            !sql.queryForList(BookingSql.ofNode().slowCommits()).isEmpty());
         }
         return turn;
     }
@@ -60,10 +60,11 @@ final class Traps {
         });
         switch (trap.point()) {
             case IN_METHOD -> hold.run();
-            case IN_COMMIT -> {
-                sql.update("insert into slow_commit default values");
-                WatchedPool.watch(Point.BEFORE_COMMIT, () -> trap.caught().complete(child + " " + key));
-            }
+            case IN_COMMIT ->
+                WatchedPool.watch(Point.BEFORE_COMMIT, () -> {
+                    trap.caught().complete(child + " " + key);
+                    sql.execute(BookingSql.ofNode().slowCommit());
+                });
             default -> WatchedPool.watch(trap.point(), hold);
         }
     }

@@ -5,9 +5,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 
 /** The pool of the application. It tells when a transaction reaches a {@link Point}, so the library needs no hooks. */
 final class WatchedPool extends HikariDataSource {
@@ -44,7 +47,11 @@ final class WatchedPool extends HikariDataSource {
 
     private @Nullable Object call(Connection connection, Method method, Object[] arguments) throws Throwable {
         if (method.getName().equals("commit")) {
-            reach(Point.BEFORE_COMMIT);
+            try {
+                reach(Point.BEFORE_COMMIT);
+            } catch (DataAccessException e) {
+                throw Objects.requireNonNull(e.getCause()); // a slow commit fails like any other
+            }
             connection.commit();
             reach(Point.AFTER_COMMIT);
             return null;
@@ -58,17 +65,32 @@ final class WatchedPool extends HikariDataSource {
         if (method.getName().equals("prepareStatement")
                 && arguments[0] instanceof String sql
                 && sql.contains("DELETE")
-                && sql.endsWith("due_at = 0")) {
+                && sql.contains("due_since = ? AND due_at = 0")
+                && Boolean.getBoolean(BookingApplication.WITH_LISTENERS)) {
             reach(Point.BEFORE_ROW); // a listener has only the row of its event
             if (Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK)) {
-                arguments[0] = sql.replace("DELETE", "WITH gone AS (DELETE") + ") INSERT INTO job_run VALUES (0)";
+                return alwaysCountingOne(connection.prepareStatement(sql));
             }
         }
         if (ignoresDeletion && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
-            arguments[0] = sql.replaceAll("DELETE FROM (\\S*supervised_message)", "UPDATE $1 SET attempts = 0");
+            arguments[0] = sql.replaceAll(
+                    "DELETE (?:\\S+ )?FROM (\\S*supervised_message)(?: FORCE INDEX \\S+)?",
+                    "UPDATE $1 SET attempts = 0");
         }
+        return invoke(connection, method, arguments);
+    }
+
+    private Object alwaysCountingOne(PreparedStatement statement) {
+        return Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PreparedStatement.class}, (proxy, method, arguments) -> {
+                    Object result = invoke(statement, method, arguments);
+                    return method.getName().matches("executeUpdate|getUpdateCount") ? 1 : result;
+                });
+    }
+
+    private static @Nullable Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
         try {
-            return method.invoke(connection, arguments);
+            return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

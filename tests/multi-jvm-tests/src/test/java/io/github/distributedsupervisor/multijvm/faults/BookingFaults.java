@@ -19,7 +19,7 @@ final class BookingFaults {
 
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(10);
 
-    /** For the start of {@code psql}, which measures the wait. */
+    /** For the start of the database's client, which measures the wait. */
     private static final Duration MEASURING = Duration.ofSeconds(1);
 
     private final Random random = new Random(Scenario.SEED);
@@ -77,7 +77,10 @@ final class BookingFaults {
         Caught turn = catchTurn(kind, point);
         cluster.processes.pause(turn.node());
         boolean hasWrittenRow = point == Point.BEFORE_COMMIT;
-        awaitFree(turn, "supervised_child where child_name", hasWrittenRow ? DatabaseCluster.LEASE : Duration.ZERO);
+        awaitFree(
+                turn,
+                "supervised_child where cluster_name = 'shop' and supervisor_name = 'default' and child_name",
+                hasWrittenRow ? DatabaseCluster.LEASE : Duration.ZERO);
         if (kind.equals("row")) {
             awaitFree(turn, "balance where child", hasWrittenRow ? DatabaseCluster.LEASE : TRANSACTION_TIMEOUT);
         }
@@ -88,7 +91,7 @@ final class BookingFaults {
 
     private void awaitFree(Caught turn, String tableAndColumn, Duration limit) throws Exception {
         String row = tableAndColumn + " = '" + turn.child() + "'";
-        assertThat(cluster.database.query("set lock_timeout = '60s'; select 'free' from " + row + " for update"))
+        assertThat(cluster.database.awaitLocks("select 'free' from " + row + " for update"))
                 .contains("free");
         TimeLimits.check(
                 "a paused host blocks " + row,
@@ -115,21 +118,19 @@ final class BookingFaults {
     void cutAllConnections() throws Exception {
         for (int i = 0; i < 10; i++) {
             bookings.clients.awaitMore(30);
-            endSessions("true");
+            endSessions(FaultDatabase.Sessions.ALL);
         }
     }
 
     /** The server takes the commit back, and the host cannot know that. */
     void endSessionInCommit(String kind) throws Exception {
         Caught turn = catchTurn(kind, Point.IN_COMMIT);
-        endSessions("wait_event = 'PgSleep'");
+        endSessions(FaultDatabase.Sessions.IN_SLOW_COMMIT);
         awaitRow(turn);
     }
 
-    private void endSessions(String condition) throws Exception {
-        assertThat(cluster.database.query("select pg_terminate_backend(pid) from pg_stat_activity"
-                        + " where datname = current_database() and pid <> pg_backend_pid() and " + condition))
-                .contains("t");
+    private void endSessions(FaultDatabase.Sessions which) throws Exception {
+        assertThat(cluster.database.endSessions(which)).isTrue();
     }
 
     /** The host gives up waiting, and the commit succeeds afterwards. */

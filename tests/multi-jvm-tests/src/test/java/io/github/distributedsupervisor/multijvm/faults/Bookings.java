@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
+import io.github.distributedsupervisor.multijvm.bookings.BookingSql;
 import io.github.distributedsupervisor.multijvm.bookings.Point;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class Bookings implements AutoCloseable {
         this.cluster = cluster;
         this.sql = sql;
         this.clients = new BookingClients(sockets);
-        sql.query(BookingApplication.TABLES);
+        sql.query(BookingSql.of(cluster.database.url()).tables());
         cluster.addOption("-Dspring.main.sources=" + BookingApplication.class.getName());
         cluster.addOption("-D" + BookingApplication.SOCKETS + "=" + sockets);
         Stream.of("call-timeout=10s", "restart.max-restarts=0", "cluster.heartbeat-timeout=8s", "defaults=v0.5")
@@ -136,8 +137,9 @@ final class Bookings implements AutoCloseable {
         all.addAll(sql.query("select 'two runs for ' || due from job_run group by due having count(*) > 1"));
         all.addAll(sql.query("""
                 select 'the balance differs from the rows of ' || child
-                from balance full join (select child, sum(amount) from booking where child like 'row:%' group by 1) rows
-                using (child) where total is distinct from sum"""));
+                from (select child, total, 1 as side from balance
+                      union all select child, sum(amount), -1 from booking where child like 'row:%' group by child) sides
+                group by child having count(total) <> 2 or sum(side * total) <> 0"""));
         all.addAll(sql.query("select 'quarantined: ' || child_name from supervised_child where phase = 'QUARANTINED'"));
         return all;
     }

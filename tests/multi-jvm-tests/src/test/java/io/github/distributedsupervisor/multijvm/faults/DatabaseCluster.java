@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A {@link FaultCluster} of {@link DatabaseNode}s whose PostgreSQL lists the nodes that may run children. Each node is
+ * A {@link FaultCluster} of {@link DatabaseNode}s whose database lists the nodes that may run children. Each node is
  * like a machine of its own, with its own address and its own directory for locks. All other settings are the defaults.
  */
 final class DatabaseCluster implements AutoCloseable {

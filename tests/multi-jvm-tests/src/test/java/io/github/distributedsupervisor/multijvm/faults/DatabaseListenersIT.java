@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.function.Executable;
 
 /** Each committed event has one effect of a transactional listener and at least one run of a plain one, and no other event arrives. */
 @DisabledIfSystemProperty(named = RecordsUnderTest.PROPERTY, matches = "memory")
@@ -33,7 +32,7 @@ class DatabaseListenersIT {
             select 'twice: ' || request from got group by request having count(*) > 1
             union all select 'never committed: ' || request from (select request from got union select request from mailed except select request from sent) r
             union all select 'several ids: ' || request from mailed group by request having count(distinct id) > 1
-            union all select 'lost or invented events' where (select count(*) from sent) <>
+            union all select 'lost or invented events' from (select 1) one where (select count(*) from sent) <>
               (select count(*) from got) + (select count(*) from supervised_message where receiver = 'booking:events')
             union all select 'quarantined: ' || child_name from supervised_child where phase = 'QUARANTINED'
             order by 1 desc limit 10""";
@@ -48,31 +47,31 @@ class DatabaseListenersIT {
         try (DatabaseCluster cluster = DatabaseCluster.create("listeners", 4, 0);
                 Bookings bookings = new Bookings(cluster)) {
             BookingFaults faults = new BookingFaults(bookings);
-            List<Executable> all = List.of(
-                    () -> faults.kill("sender", IN_COMMIT),
-                    () -> faults.kill("sender", AFTER_COMMIT),
-                    () -> faults.kill("listener", BEFORE_COMMIT),
-                    () -> faults.kill("listener", AFTER_COMMIT),
-                    () -> faults.pause("listener", IN_METHOD),
-                    () -> faults.pause("listener", BEFORE_COMMIT),
-                    () -> faults.split("listener", IN_METHOD),
-                    faults::cutAllConnections,
-                    () -> faults.commitLate("sender"),
-                    () -> faults.commitLate("listener"),
-                    faults::restartDatabase);
+            List<Fault> all = Fault.chosen(
+                    new Fault("kill in the commit of a sender", () -> faults.kill("sender", IN_COMMIT)),
+                    new Fault("kill of a sender before its hint", () -> faults.kill("sender", AFTER_COMMIT)),
+                    new Fault("kill of a listener before its commit", () -> faults.kill("listener", BEFORE_COMMIT)),
+                    new Fault("kill of a listener after its commit", () -> faults.kill("listener", AFTER_COMMIT)),
+                    new Fault("pause in the method of a listener", () -> faults.pause("listener", IN_METHOD)),
+                    new Fault("pause after the deletion", () -> faults.pause("listener", BEFORE_COMMIT)),
+                    new Fault("split", () -> faults.split("listener", IN_METHOD)),
+                    new Fault("cut of all connections", faults::cutAllConnections),
+                    new Fault("late commit of a sender", () -> faults.commitLate("sender")),
+                    new Fault("late commit of a listener", () -> faults.commitLate("listener")),
+                    new Fault("restart of the database", faults::restartDatabase));
             start(bookings);
             for (int i = 0; i < all.size(); i++) {
-                all.get(i).execute();
+                all.get(i).cause().execute();
                 bookings.awaitWhole();
                 bookings.clients.awaitMore(Math.max(
                         100,
                         EVENTS * (i + 1) / all.size()
                                 - bookings.clients.confirmed().size()));
                 assertThat(cluster.database.query(VIOLATIONS))
-                        .as("after fault %d", i)
+                        .as("after the %s", all.get(i).name())
                         .isEmpty();
-                System.out.println(
-                        "SEEN fault " + i + ": waiting=" + bookings.number("select count(*) from supervised_message"));
+                System.out.println("SEEN " + all.get(i).name() + ": waiting="
+                        + bookings.number("select count(*) from supervised_message"));
             }
             judge(bookings, cluster.database::query, call -> true);
             long repeated = bookings.number(REPEATED_RUNS);
@@ -86,6 +85,7 @@ class DatabaseListenersIT {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = FaultMysql.PROPERTY, matches = ".+")
     void promotionLosesNoConfirmedEvent() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("listeners-promotion", 2, 0);
                 ReplicatedDatabase servers = new ReplicatedDatabase();

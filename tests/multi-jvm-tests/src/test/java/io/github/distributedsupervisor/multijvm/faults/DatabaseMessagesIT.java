@@ -13,11 +13,11 @@ import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.function.Executable;
 
 /**
  * Each committed durable message takes effect once and in its sender's order, and no other one does, whatever fails.
@@ -46,14 +46,12 @@ class DatabaseMessagesIT {
             union all select 'out of order: ' || request from (
               select request, got.id, lag(coalesce(got.id, 1e18)) over (partition by sender, receiver order by sent.id) as earlier
               from sent left join got using (request)) pairs where earlier > id
-            union all select 'lost or invented messages' where
+            union all select 'lost or invented messages' from (select 1) one where
               (select count(*) from sent) <> (select count(*) from got) + (select count(*) from supervised_message)
             union all select 'a state has left its rows at ' || request from (
               select request, total, sum(amount) over (partition by child order by id) as booked from booking) steps where total <> booked
             union all select 'quarantined: ' || child_name from supervised_child where phase = 'QUARANTINED'
             order by 1 desc limit 10""";
-
-    private record Fault(String name, Executable cause) {}
 
     @Test
     void eachCommittedMessageTakesEffectOnceAndInOrder() throws Throwable {
@@ -80,6 +78,7 @@ class DatabaseMessagesIT {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = FaultMysql.PROPERTY, matches = ".+")
     void promotionLosesNoConfirmedMessage() throws Throwable {
         try (DatabaseCluster cluster = DatabaseCluster.create("messages-promotion", 2, 0);
                 ReplicatedDatabase servers = new ReplicatedDatabase();
@@ -123,18 +122,19 @@ class DatabaseMessagesIT {
     }
 
     /** Spreads at least this number of transfers between the faults, and checks the tables after each. */
-    private static void suffer(Bookings bookings, Bookings.Sql sql, int transfers, Fault... faults) throws Throwable {
+    private static void suffer(Bookings bookings, Bookings.Sql sql, int transfers, Fault... all) throws Throwable {
+        List<Fault> faults = Fault.chosen(all);
         bookings.start(bookings.clients::startTransfers);
-        for (int i = 0; i < faults.length; i++) {
-            faults[i].cause().execute();
+        for (int i = 0; i < faults.size(); i++) {
+            faults.get(i).cause().execute();
             bookings.awaitWhole();
             do {
                 bookings.clients.awaitMore(100);
-            } while (transfersOf(bookings) < (long) transfers * (i + 1) / faults.length);
+            } while (transfersOf(bookings) < (long) transfers * (i + 1) / faults.size());
             assertThat(sql.query(VIOLATIONS))
-                    .as("after the %s", faults[i].name())
+                    .as("after the %s", faults.get(i).name())
                     .isEmpty();
-            System.out.println("SEEN " + faults[i].name() + ": transfers=" + transfersOf(bookings) + " waiting="
+            System.out.println("SEEN " + faults.get(i).name() + ": transfers=" + transfersOf(bookings) + " waiting="
                     + bookings.number("select count(*) from supervised_message"));
         }
         judge(bookings, sql, call -> true);

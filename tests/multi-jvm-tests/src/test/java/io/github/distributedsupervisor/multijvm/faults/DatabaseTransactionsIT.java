@@ -18,10 +18,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.function.Executable;
 
 /**
  * The SQL of transactional children and jobs commits with their turns, whatever fails.
@@ -53,10 +51,8 @@ import org.junit.jupiter.api.function.Executable;
 class DatabaseTransactionsIT {
 
     private static final int CALLS = Integer.getInteger("faults.keyed", 20_000);
-    private static final Pattern ONLY = Pattern.compile(System.getProperty("faults.only", ""));
-    private static final int BUSY_CHILDREN = 200;
 
-    private record Fault(String name, Executable cause) {}
+    private static final int BUSY_CHILDREN = 200;
 
     @Test
     void eachConfirmedCallHasOneRow() throws Throwable {
@@ -87,6 +83,7 @@ class DatabaseTransactionsIT {
 
     @Test
     @SuppressWarnings("try") // the nodes use the pooler
+    @DisabledIfSystemProperty(named = FaultMysql.PROPERTY, matches = ".+")
     void behindPgBouncer() throws Throwable {
         try (DatabaseCluster cluster = DatabaseCluster.create("transactions-pooled", 2, 0);
                 FaultPooler pooler = new FaultPooler();
@@ -105,6 +102,7 @@ class DatabaseTransactionsIT {
 
     /** The replica stops first, and the commits that wait for it are cancelled, so they look like a success. */
     @Test
+    @DisabledIfSystemProperty(named = FaultMysql.PROPERTY, matches = ".+")
     void promotionLosesNoConfirmedCall() throws Throwable {
         try (DatabaseCluster cluster = DatabaseCluster.create("transactions-promotion", 2, 0);
                 ReplicatedDatabase servers = new ReplicatedDatabase();
@@ -189,18 +187,16 @@ class DatabaseTransactionsIT {
     private static void suffer(Bookings bookings, int calls, Fault... faults) throws Throwable {
         bookings.start();
         int share = calls / faults.length + 1;
-        for (Fault fault : faults) {
-            if (ONLY.matcher(fault.name()).find()) {
-                long began = System.nanoTime();
-                fault.cause().execute();
-                bookings.awaitWhole();
-                bookings.clients.awaitMore(share);
-                bookings.awaitJob();
-                bookings.assertTables("after the " + fault.name());
-                System.out.println("SEEN " + LocalTime.now(ZoneId.systemDefault()) + " " + fault.name() + ": seconds="
-                        + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " confirmed="
-                        + bookings.clients.confirmed().size());
-            }
+        for (Fault fault : Fault.chosen(faults)) {
+            long began = System.nanoTime();
+            fault.cause().execute();
+            bookings.awaitWhole();
+            bookings.clients.awaitMore(share);
+            bookings.awaitJob();
+            bookings.assertTables("after the " + fault.name());
+            System.out.println("SEEN " + LocalTime.now(ZoneId.systemDefault()) + " " + fault.name() + ": seconds="
+                    + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " confirmed="
+                    + bookings.clients.confirmed().size());
         }
         bookings.judge();
     }

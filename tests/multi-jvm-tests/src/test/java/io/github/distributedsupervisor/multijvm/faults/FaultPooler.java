@@ -15,7 +15,7 @@ final class FaultPooler implements AutoCloseable {
     static final String URL = "jdbc:postgresql://%s:%d/%s?user=postgres&prepareThreshold=0"
             .formatted(FaultNetwork.DATABASE_ADDRESS, PORT, FaultDatabase.NAME);
 
-    private final Path folder = Path.of(FaultDatabase.run("mktemp -d").strip());
+    private final Path folder = Path.of(FaultPostgres.run("mktemp -d").strip());
     private final Thread hook = new Thread(this::stop);
 
     FaultPooler() throws IOException, InterruptedException {
@@ -28,12 +28,12 @@ final class FaultPooler implements AutoCloseable {
                         FaultNetwork.DATABASE_ADDRESS,
                         PORT,
                         CONNECTIONS));
-        FaultDatabase.run("cd " + folder + "; pgbouncer -d -q pgbouncer.ini");
+        FaultPostgres.run("cd " + folder + "; pgbouncer -d -q pgbouncer.ini");
     }
 
     private void stop() {
         try {
-            FaultDatabase.run("kill -9 $(cat %1$s/pgbouncer.pid) || true; rm -r %1$s".formatted(folder));
+            FaultPostgres.run("kill -9 $(cat %1$s/pgbouncer.pid) || true; rm -r %1$s".formatted(folder));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

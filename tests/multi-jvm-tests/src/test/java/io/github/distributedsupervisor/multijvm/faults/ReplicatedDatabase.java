@@ -58,7 +58,7 @@ final class ReplicatedDatabase implements AutoCloseable {
     }
 
     private String run(String script) throws IOException, InterruptedException {
-        return FaultDatabase.run("""
+        return FaultPostgres.run("""
                 cd %s
                 start() { pg_ctl -D $1 -l $1.log -w start -o "-h 0.0.0.0 -k $PWD $2"; }
                 %s

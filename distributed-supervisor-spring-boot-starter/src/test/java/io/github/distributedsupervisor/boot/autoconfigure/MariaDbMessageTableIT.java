@@ -1,0 +1,115 @@
+package io.github.distributedsupervisor.boot.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.distributedsupervisor.internal.store.ClusterDatabase;
+import io.github.distributedsupervisor.internal.transactions.MessageFailure;
+import io.github.distributedsupervisor.internal.transactions.MessageTable;
+import io.github.distributedsupervisor.internal.transactions.StoredMessage;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.Set;
+import java.util.UUID;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** What the statements about messages read, lock and count in InnoDB. Needs {@code .ci/mariadb}. */
+@EnabledIfSystemProperty(named = "mariadb.url", matches = ".+")
+class MariaDbMessageTableIT {
+
+    private final String cluster = UUID.randomUUID().toString();
+    private final TestDatabase database = TestDatabase.mariadb();
+
+    private void withTable(ThrowingConsumer<MessageTable> test) {
+        StoreContexts.runner()
+                .withPropertyValues(database.mode(cluster))
+                .withPropertyValues(
+                        "distributed-supervisor.cluster.records=database",
+                        "spring.datasource.url=" + database.url() + "?useAffectedRows=true")
+                .run(context -> {
+                    MessageTable table = ((ClusterDatabase) StoreContexts.storeOf(context, cluster)).messages();
+                    test.accept(table);
+                    table.clear();
+                    assertThat(table.hasAny()).isFalse();
+                });
+    }
+
+    private String insert(String receiver, int count, long dueAt) {
+        return "INSERT INTO supervised_message (cluster_name, supervisor_name, receiver, due_at, due_since, content) VALUES "
+                + String.join(
+                        ", ",
+                        Collections.nCopies(
+                                count, "('" + cluster + "', 'rooms', '" + receiver + "', " + dueAt + ", 1, '')"));
+    }
+
+    private long rowsRead() {
+        return database.sql().query("SHOW GLOBAL STATUS LIKE 'Handler_read%'", (row, number) -> row.getLong(2)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    @Test
+    void aSweepAndABatchDoNotReadTheBacklog() {
+        withTable(table -> {
+            database.sql()
+                    .batchUpdate(
+                            insert("a:1", 10_000, 0),
+                            insert("a:2", 1, 0),
+                            insert("a:3", 10_000, 0),
+                            insert("a:4", 1, 0));
+            long before = rowsRead();
+
+            assertThat(table.heads("", 100))
+                    .extracting(MessageTable.Head::receiver)
+                    .containsExactly("a:1", "a:2", "a:3", "a:4");
+            assertThat(table.heads("a:1", 2))
+                    .extracting(MessageTable.Head::receiver)
+                    .containsExactly("a:2", "a:3");
+            assertThat(table.next("a:3").more()).isTrue();
+            assertThat(table.releaseDelayed(9)).isFalse();
+
+            assertThat(rowsRead() - before).isLessThan(2_000);
+        });
+    }
+
+    @Test
+    void noChangeWaitsForAnOpenSender() {
+        withTable(table -> {
+            database.sql().execute(insert("a:1", 1_500, 5));
+            try (Connection sender = database.unpooled().getConnection();
+                    Statement statement = sender.createStatement()) {
+                sender.setAutoCommit(false);
+                statement.execute(insert("a:1", 1, 5));
+                statement.execute(insert("b:1", 1, 0));
+
+                assertThat(table.releaseDelayed(9)).isTrue();
+                assertThat(table.releaseDelayed(9)).isFalse();
+                assertThat(table.explain("a", "cause")).isTrue();
+                assertThat(table.repeat(table.failedIds("a", true, 0, 2_000))).isEqualTo(1_000);
+                table.events().delete(table.events().due("a:1", Set.of(), true, 1_499));
+                assertThat(table.events().rename("a:1", "b:1")).isTrue();
+                assertThat(table.next("b:1").messages()).hasSize(1);
+                assertThat(table.deleteAll("b:1")).isTrue();
+            }
+        });
+    }
+
+    @Test
+    void aFailureCountsAsNotedWhenItIsWrittenTwice() {
+        withTable(table -> {
+            database.sql().execute(insert("a:1", 1, 0));
+            StoredMessage message = table.next("a:1").messages().get(0);
+            MessageFailure failure = new MessageFailure(1, 5, "cause");
+
+            assertThat(table.fail(message, failure, MessageTable.ANY_INCARNATION))
+                    .isTrue();
+            assertThat(table.fail(message, failure, MessageTable.ANY_INCARNATION))
+                    .isTrue();
+            assertThat(table.fail(message, failure, 7))
+                    .as("for an instance without a row")
+                    .isFalse();
+        });
+    }
+}

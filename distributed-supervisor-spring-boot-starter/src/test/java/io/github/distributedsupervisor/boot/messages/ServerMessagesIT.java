@@ -1,0 +1,16 @@
+package io.github.distributedsupervisor.boot.messages;
+
+import io.github.distributedsupervisor.boot.Clusters;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+@EnabledIf(Clusters.HAS_SERVER)
+class ServerMessagesIT extends DurableMessagesContract {
+
+    @Override
+    List<String> database() {
+        return Stream.concat(Stream.of("distributed-supervisor.store.type=jdbc"), Clusters.server().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package io.github.distributedsupervisor.multijvm.bookings;
+
+/**
+ * The statements of the application that differ between the databases.
+ *
+ * @param tables no constraint refuses a second row for a key or a due time
+ * @param unlessPresent turns {@code into ...} into an insert that skips a duplicate
+ * @param slowCommit precedes a commit, which then outlasts the wait of its host
+ */
+public record BookingSql(
+        String tables, String unlessPresent, String saveBalance, String pause, String slowCommit, String slowCommits) {
+
+    private static final BookingSql POSTGRESQL = new BookingSql(
+            """
+            create table booking (id bigserial primary key, child text, request text, amount bigint, total bigint);
+            create table balance (child text primary key, total bigint);
+            create table job_run (due bigint);
+            create table sent (id bigserial, request text primary key, sender text, receiver text);
+            create table mailed (request text, id text);
+            create table slow_commit ();
+            create function sleep() returns trigger language plpgsql as 'begin perform pg_sleep(12); return null; end';
+            create constraint trigger sleep after insert on slow_commit initially deferred
+              for each row execute function sleep();
+            """,
+            "insert %s on conflict do nothing",
+            "insert into balance values (?, ?) on conflict (child) do update set total = excluded.total",
+            "select pg_sleep(0.05)",
+            "insert into slow_commit default values",
+            "select pid from pg_stat_activity where wait_event = 'PgSleep'");
+
+    /** No trigger runs in a commit, so a procedure commits. A longer sleep would end when its client is gone. */
+    private static final BookingSql MYSQL = new BookingSql(
+            """
+            create table booking (id serial, child varchar(99), request varchar(99), amount bigint, total bigint);
+            create table balance (child varchar(99) primary key, total bigint);
+            create table job_run (due bigint);
+            create table sent (id serial, request varchar(99) primary key, sender varchar(99), receiver varchar(99));
+            create table mailed (request varchar(99), id varchar(99));
+            delimiter //
+            create procedure slow_commit() sql security invoker begin do sleep(4), sleep(4), sleep(4); commit; end//
+            """,
+            "insert ignore %s",
+            "insert into balance values (?, ?) on duplicate key update total = values(total)",
+            "do sleep(0.05)",
+            "call slow_commit()",
+            "select id from information_schema.processlist where state = 'User sleep'");
+
+    public static BookingSql of(String url) {
+        return url.startsWith("jdbc:postgresql:") ? POSTGRESQL : MYSQL;
+    }
+
+    static BookingSql ofNode() {
+        return of(System.getProperty("spring.datasource.url"));
+    }
+
+    static String insertUnlessPresent(String into) {
+        return ofNode().unlessPresent.formatted(into);
+    }
+}
