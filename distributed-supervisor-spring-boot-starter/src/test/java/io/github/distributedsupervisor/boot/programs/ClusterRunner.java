@@ -20,6 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs programs through the starter, on two nodes with a real database. */
 final class ClusterRunner extends StarterRunner implements AutoCloseable {
@@ -78,15 +79,23 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     @Override
     void endDelays(String receiver) {
-        jdbc.update("update supervised_message set due_at = 0 where receiver = ? and due_at > 0", receiver);
+        // by id, because a change by range can deadlock in InnoDB
+        context()
+                .getBean(TransactionTemplate.class)
+                .executeWithoutResult(together -> delayedTo(receiver)
+                        .forEach(id -> jdbc.update("update supervised_message set due_at = 0 where id = ?", id)));
+    }
+
+    private List<Long> delayedTo(String receiver) {
+        return jdbc.queryForList(
+                "select id from supervised_message where receiver = ? and due_at > 0 order by id",
+                Long.class,
+                receiver);
     }
 
     @Override
     void awaitEndOfOwnMessages(String name) {
-        until(
-                "its own messages have ended with it",
-                () -> jdbc.queryForList("select id from supervised_message where receiver = ? and due_at > 0", name)
-                        .isEmpty());
+        until("its own messages have ended with it", () -> delayedTo(name).isEmpty());
     }
 
     /** A sleeping row changes only when its expiry is decided, and that of a child with a reminder is not due. */
@@ -121,11 +130,16 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     @Override
     boolean discardRefused(String receiver) {
-        return jdbc.update(
-                        "delete from supervised_message where cluster_name = ? and supervisor_name = 'default'"
-                                + " and failure is not null and receiver = ? and due_at = -1",
-                        clusterName,
-                        receiver)
+        return jdbc
+                        .queryForList(
+                                "select id from supervised_message where cluster_name = ? and supervisor_name = 'default'"
+                                        + " and failure is not null and receiver = ? and due_at = -1",
+                                Long.class,
+                                clusterName,
+                                receiver)
+                        .stream()
+                        .mapToInt(id -> jdbc.update("delete from supervised_message where id = ?", id))
+                        .sum()
                 > 0;
     }
 
