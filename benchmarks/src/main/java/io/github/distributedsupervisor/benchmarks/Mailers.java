@@ -102,7 +102,7 @@ final class Mailers {
 
         @Override
         public String table() {
-            return "event_publication";
+            return "EVENT_PUBLICATION";
         }
     }
 
