@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
-import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
@@ -243,8 +242,9 @@ final class MysqlDialect extends TransactionDialect {
 
     private static <T> Sql in(String columns, String marks, List<T> values) {
         StringJoiner lists = new StringJoiner(" OR ", "(", ")").setEmptyValue("FALSE");
-        Portions.split(values, LONGEST_LIST)
-                .forEach(some -> lists.add(columns + " IN (" + Sql.repeated(marks, some.size()) + ")"));
+        for (int left = values.size(); left > 0; left -= LONGEST_LIST) {
+            lists.add(columns + " IN (" + Sql.repeated(marks, Math.min(left, LONGEST_LIST)) + ")");
+        }
         return new Sql(lists.toString(), values);
     }
 
