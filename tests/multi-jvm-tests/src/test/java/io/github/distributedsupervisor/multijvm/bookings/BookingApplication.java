@@ -40,6 +40,8 @@ public class BookingApplication {
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(POOL_SIZE);
         pool.setConnectionTimeout(Duration.ofSeconds(2).toMillis());
+        // on a busy machine, the first login with Connector/J takes longer than that
+        pool.setInitializationFailTimeout(Duration.ofSeconds(30).toMillis());
         return pool;
     }
 }

@@ -26,7 +26,7 @@ final class FaultMysql extends FaultDatabase {
         send("create database " + NAME);
     }
 
-    /** On a busy machine, the first handshake of TLS outlasts the short timeout of the pool. */
+    /** Without TLS, like the other servers. */
     @Override
     String url() {
         return "jdbc:" + product + "://" + FaultNetwork.DATABASE_ADDRESS + "/" + NAME + "?user=shop&sslMode=DISABLED";
