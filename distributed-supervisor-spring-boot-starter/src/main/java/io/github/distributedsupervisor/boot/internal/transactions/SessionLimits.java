@@ -32,9 +32,12 @@ final class SessionLimits {
 
     void limitAnswers(Connection connection, int seconds) throws SQLException {
         limited = connection;
-        if (!connection.isClosed()) { // MariaDB's driver would report that as an error of syntax
+        try {
             usualMillis = connection.getNetworkTimeout();
             connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(seconds));
+        } catch (SQLException e) {
+            // MariaDB's driver reports a closed connection as an error of syntax here
+            throw connection.isValid(1) ? e : new SQLException("the connection is closed", "08003", e);
         }
     }
 
