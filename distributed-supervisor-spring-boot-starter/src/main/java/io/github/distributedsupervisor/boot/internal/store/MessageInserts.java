@@ -10,6 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Inserts the durable messages of one supervisor, and explains why that fails. */
 public final class MessageInserts {
@@ -43,7 +45,9 @@ public final class MessageInserts {
     /** In their order, and in the transaction of this connection. */
     public void on(Connection connection, List<NewMessage> messages) {
         NewMessage first = messages.get(0);
-        requireSafeServer(first);
+        if (!hasSent) { // on this connection, because the senders may hold all others
+            requireSafeServer(first, new JdbcTemplate(new SingleConnectionDataSource(connection, true))::query);
+        }
         try {
             boolean sent = run(connection, messages) || (place.isReachedBy(connection) && run(connection, messages));
             if (!sent) {
@@ -63,13 +67,14 @@ public final class MessageInserts {
         }
     }
 
-    private void requireSafeServer(NewMessage message) {
-        if (!hasSent) {
-            place.dialect.requireSafeServer(
-                    "A durable message is to be sent to child '" + message.receiver() + "'",
-                    statements.of(Purpose.READ)::query,
-                    tables);
-        }
+    /** Whether the transaction of a failed send could commit, although it may have lost its earlier SQL too. */
+    public boolean mustRollBackAfter(RuntimeException failure) {
+        return failure.getCause() instanceof SQLException && place.dialect.restartsUnnoticed();
+    }
+
+    private void requireSafeServer(NewMessage message, TransactionDialect.Lookup server) {
+        place.dialect.requireSafeServer(
+                "A durable message is to be sent to child '" + message.receiver() + "'", server, tables);
     }
 
     /** Inserts all, or none in another database. */
@@ -100,7 +105,9 @@ public final class MessageInserts {
     }
 
     void alone(NewMessage message) {
-        requireSafeServer(message);
+        if (!hasSent) {
+            requireSafeServer(message, statements.of(Purpose.READ)::query);
+        }
         try {
             statements.once(Purpose.WRITE).writeOrFail(insertInto(table, 1), valuesOf(message));
             hasSent = true;

@@ -202,6 +202,11 @@ final class MysqlDialect extends TransactionDialect {
         return false;
     }
 
+    @Override
+    boolean restartsUnnoticed() {
+        return true;
+    }
+
     /** That depends on the driver's {@code useAffectedRows}. */
     @Override
     boolean countsUnchangedRows() {

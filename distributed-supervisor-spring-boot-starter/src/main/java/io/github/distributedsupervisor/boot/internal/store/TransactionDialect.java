@@ -106,6 +106,11 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return true;
     }
 
+    /** Whether a failed statement can end its transaction, so that the next one begins another. */
+    boolean restartsUnnoticed() {
+        return false;
+    }
+
     /** Whether an update always counts a row that had its values already. */
     boolean countsUnchangedRows() {
         return true;

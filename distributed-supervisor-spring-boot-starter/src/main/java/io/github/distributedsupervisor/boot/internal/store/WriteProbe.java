@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,13 @@ public record WriteProbe(@Nullable Long writesBefore) {
 
     /** For a transaction whose connection was not at hand when it began. */
     public static final WriteProbe LATE = new WriteProbe(null);
+
+    /** Whether {@link #LATE} would take each transaction for one that has written. Borrows a connection. */
+    public static boolean mustComeFirst(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return atBeginning(connection).writesBefore() != null;
+        }
+    }
 
     public static WriteProbe atBeginning(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection).orElse(null);

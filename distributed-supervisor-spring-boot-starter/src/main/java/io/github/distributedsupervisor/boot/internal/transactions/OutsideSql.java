@@ -21,6 +21,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
@@ -47,6 +48,7 @@ final class OutsideSql {
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Boolean> independent = new ConcurrentHashMap<>();
+    private final Map<DataSource, Boolean> probedFirst = new ConcurrentHashMap<>();
 
     private record Watch(
             String child,
@@ -162,11 +164,21 @@ final class OutsideSql {
                 && !(watch.refuses() && isIndependent(transaction));
     }
 
-    /** A lazy connection is left alone, because the application may not have chosen its database yet. */
-    private static WriteProbe probeOf(@Nullable DataSource source) {
+    /** A lazy connection is left alone where possible, because the application may not have chosen its database yet. */
+    private boolean isProbedFirst(DataSource source) throws SQLException {
+        Boolean known = probedFirst.get(source);
+        if (known == null) {
+            known = !source.isWrapperFor(LazyConnectionDataSourceProxy.class)
+                    || (!source.isWrapperFor(AbstractRoutingDataSource.class) && WriteProbe.mustComeFirst(source));
+            probedFirst.put(source, known);
+        }
+        return known;
+    }
+
+    private WriteProbe probeOf(@Nullable DataSource source) {
         try {
             if (source != null
-                    && !source.isWrapperFor(LazyConnectionDataSourceProxy.class)
+                    && isProbedFirst(source)
                     && TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder) {
                 return WriteProbe.atBeginning(holder.getConnection());
             }

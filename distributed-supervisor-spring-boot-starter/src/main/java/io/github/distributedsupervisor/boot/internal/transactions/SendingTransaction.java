@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.MessageInserts;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
+import java.util.HashMap;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +39,19 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             throw new IllegalStateException(
                     refusal + "is read-only. A durable message is a row, so remove readOnly = true");
         }
-        for (Map.Entry<Object, Object> resource :
-                Map.copyOf(TransactionSynchronizationManager.getResourceMap()).entrySet()) {
-            if (resource.getKey() instanceof DataSource dataSource
-                    && resource.getValue() instanceof ConnectionHolder holder
+        Map<DataSource, ConnectionHolder> open = new HashMap<>();
+        Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((key, value) -> {
+            if (key instanceof DataSource dataSource
+                    && value instanceof ConnectionHolder holder
                     && isInTransaction(dataSource, holder)
                     && managers.mayHaveTables(dataSource)) {
-                return holder;
+                open.put(dataSource, holder);
             }
+        });
+        // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
+        ConnectionHolder innermost = open.size() > 1 ? open.get(Sends.current().dataSource()) : null;
+        if (!open.isEmpty()) {
+            return innermost != null ? innermost : open.values().iterator().next();
         }
         throw new IllegalStateException(
                 refusal + "belongs to another DataSource than the tables of the supervisor, so the message"

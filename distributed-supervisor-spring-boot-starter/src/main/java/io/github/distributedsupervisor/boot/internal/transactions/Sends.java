@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -23,11 +24,16 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     private final List<Runnable> afterCommit = new ArrayList<>(0);
 
-    /** How many of these actions there were at each savepoint that had some. */
-    private final Map<Object, Integer> savepoints = new WeakHashMap<>(0);
+    /** What there was at each savepoint that followed a send. */
+    private final Map<Object, Mark> savepoints = new WeakHashMap<>(0);
 
-    /** Null unless it is going to tell of the commit, so that messages may wait for that. */
+    /** Null unless it tells of the commit. */
     private @Nullable Object manager;
+
+    private boolean mayBuffer;
+
+    /** A send has failed in a database whose transactions go on after an error. */
+    private @Nullable RuntimeException failure;
 
     private @Nullable SendBuffer buffer;
     private int sent;
@@ -35,6 +41,8 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     /** Null until the commit begins, and without Hibernate. */
     private @Nullable OrmSession session;
+
+    private record Mark(int actions, @Nullable RuntimeException failure) {}
 
     static Sends current() {
         if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends known) {
@@ -53,14 +61,27 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     void begunBy(Object listenedTo) {
         manager = listenedTo;
+        mayBuffer = true;
+    }
+
+    @Nullable
+    DataSource dataSource() {
+        return manager == null ? null : TransactionManagers.dataSourceOf(manager);
     }
 
     void insert(ConnectionHolder holder, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
-        if (buffer == null && manager != null && sent >= UNBUFFERED) {
+        if (buffer == null && mayBuffer && manager != null && sent >= UNBUFFERED) {
             buffer = SendBuffer.install(manager, holder, inserts);
         }
         if (buffer == null || !buffer.add(inserts, message)) {
-            inserts.on(holder.getConnection(), List.of(message));
+            try {
+                inserts.on(holder.getConnection(), List.of(message));
+            } catch (RuntimeException e) {
+                if (inserts.mustRollBackAfter(e)) {
+                    failure = e;
+                }
+                throw e;
+            }
         }
         sent++;
         if (afterCommit.size() < MOST_HINTS) {
@@ -76,6 +97,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     void commitBegins(Object committing) {
         session = OrmSession.of(committing);
         try {
+            if (failure != null) {
+                throw failure;
+            }
             if (buffer != null) {
                 buffer.beforeCommit();
             }
@@ -89,20 +113,22 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
             buffer.remove();
         }
         buffer = null;
-        manager = null;
+        mayBuffer = false;
     }
 
     @Override
     public void savepoint(Object savepoint) {
-        if (!afterCommit.isEmpty()) {
-            savepoints.put(savepoint, afterCommit.size());
+        if (!afterCommit.isEmpty() || failure != null) {
+            savepoints.put(savepoint, new Mark(afterCommit.size(), failure));
         }
     }
 
     @Override
     public void savepointRollback(Object savepoint) {
+        Mark mark = savepoints.getOrDefault(savepoint, new Mark(0, null));
+        failure = mark.failure();
         afterCommit
-                .subList(Math.min(afterCommit.size(), savepoints.getOrDefault(savepoint, 0)), afterCommit.size())
+                .subList(Math.min(afterCommit.size(), mark.actions()), afterCommit.size())
                 .clear();
     }
 

@@ -22,6 +22,7 @@ import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.TransactionTimedOutException;
 
 /** The transactions of the application, for the children of one supervisor. */
@@ -144,6 +145,14 @@ public record SpringTransactions(
         List<Throwable> causes = new ArrayList<>();
         for (Throwable each = failure; each != null && causes.size() < DEEPEST; each = each.getCause()) {
             causes.add(each);
+        }
+        // A deadlock on MySQL removes the savepoint of a nested transaction, and the failed rollback then hides it.
+        for (Throwable each : List.copyOf(causes)) {
+            Throwable hidden =
+                    each instanceof TransactionSystemException rollback ? rollback.getApplicationException() : null;
+            if (hidden != null && !causes.contains(hidden)) {
+                causes.addAll(causesOf(hidden));
+            }
         }
         return causes;
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,9 +34,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -103,6 +107,76 @@ abstract class MysqlCases {
         office.assertCommitted(script, 1);
     }
 
+    @Test
+    void aDeadlockInANestedTransactionIsRetried() throws Exception {
+        TransactionTemplate nested = transactionOn(office.context.getBean(DataSource.class));
+        nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+        script.method = () ->
+                script.runs.size() == 1 ? nested.execute(status -> loseADeadlock()) : office.note(script, "second");
+
+        child.runWithJdbc(script.id);
+
+        office.assertCommitted(script, 1);
+    }
+
+    @Test
+    void aCaughtFailureOfASendCommitsNothing() {
+        other.execute(
+                "create trigger refusal before insert on supervised_message for each row signal sqlstate '45000'");
+        script.method = () -> office.note(script, "lost")
+                + catchThrowable(() -> office.send(script, "refused")).getMessage();
+        try {
+            assertThatThrownBy(() -> office.bean.runWithJdbc(script.id)).hasMessageContaining("send a message");
+            assertThatThrownBy(() -> office.bean.runWithJpa(script.id)).hasMessageContaining("send a message");
+            assertThatThrownBy(() -> child.runWithoutKey(script.id)).hasMessageContaining("send a message");
+        } finally {
+            other.execute("drop trigger refusal");
+        }
+        office.assertCommitted(script, 0);
+    }
+
+    /** Each round has another data source, and so another order in Spring's map. */
+    @Test
+    void aMessageCommitsWithTheInnermostTransactionOnItsServer() {
+        script.method = () -> {
+            office.send(script, "inner");
+            return "sent";
+        };
+        try (Database reporting = new Database()) {
+            for (int round = 0; round < 10; round++) {
+                transactionOn(new DelegatingDataSource(reporting.sql.getDataSource()))
+                        .executeWithoutResult(outer -> {
+                            assertThat(catchThrowable(() -> office.bean.runWithJdbc(script.id)))
+                                    .isNull();
+                            outer.setRollbackOnly();
+                        });
+            }
+        }
+        assertThat(office.received(script)).hasSize(10);
+    }
+
+    @Test
+    void withLazyConnectionsAnEntityMayReadThroughABeanButNotWrite() {
+        Database database = new Database();
+        DataSource source = new LazyConnectionDataSourceProxy(database.sql.getDataSource());
+        try (Office lazy =
+                new Office(database, context -> context.registerBean("dataSource", DataSource.class, () -> source))) {
+            Script ofBean = new Script();
+            script.annotations = true;
+            script.method = () -> lazy.bean.runWithJpa(ofBean.id);
+            ThrowingCallable call = () -> lazy.child(script).runWithoutTransaction(script.id);
+
+            ofBean.method = () -> lazy.jdbc.queryForList("select id from item");
+            assertThat(catchThrowable(call)).isNull();
+            ofBean.method = () -> lazy.note(script, "apart");
+            assertThatThrownBy(call).hasMessageContaining("has tried to write");
+        }
+    }
+
+    private static TransactionTemplate transactionOn(DataSource source) {
+        return new TransactionTemplate(new JdbcTransactionManager(source));
+    }
+
     /** InnoDB rolls back the transaction that has changed fewer rows. */
     private int loseADeadlock() {
         String second = UUID.randomUUID().toString();
@@ -121,8 +195,7 @@ abstract class MysqlCases {
 
     private CompletableFuture<?> inOtherTransaction(Runnable work) {
         return CompletableFuture.runAsync(
-                () -> new TransactionTemplate(new JdbcTransactionManager(other.getDataSource()))
-                        .executeWithoutResult(status -> work.run()),
+                () -> transactionOn(other.getDataSource()).executeWithoutResult(status -> work.run()),
                 task -> new Thread(task).start());
     }
 
