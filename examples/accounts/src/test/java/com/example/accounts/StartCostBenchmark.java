@@ -99,7 +99,7 @@ class StartCostBenchmark {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(output).contains("COST");
-        Scanner figures = new Scanner(output.substring(output.indexOf("COST") + 4));
+        Scanner figures = new Scanner(output.substring(output.lastIndexOf("COST") + 4));
         return new Cost(figures.nextInt(), figures.nextInt(), figures.nextInt(), figures.nextInt());
     }
 
