@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
+import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
@@ -130,6 +131,17 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     e.getCause());
         }
         return place;
+    }
+
+    /** Without the rows, {@link TransactionalChildren} refuses the listeners. */
+    void requireTableOf(DurableListeners listeners) {
+        if (!listeners.all().isEmpty() && records() == RecordPlace.DATABASE) {
+            ClusterSchema.requireMessages(
+                    dataSource,
+                    tables,
+                    store().initializeSchema(),
+                    listeners.all().get(0).toString());
+        }
     }
 
     /** Returns the stores of the supervisors. Their key is {@code cluster.name}, whatever Hazelcast's name is. */

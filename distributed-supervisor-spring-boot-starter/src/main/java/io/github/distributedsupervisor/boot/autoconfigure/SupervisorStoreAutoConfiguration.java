@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.autoconfigure;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.settings.TrainingRun;
@@ -117,6 +118,7 @@ class SupervisorStoreAutoConfiguration {
         Statements statements = database.statements();
         if (properties.cluster().type() == ClusterType.DATABASE) {
             ChildStores stores = databaseMode.stores(methods);
+            beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(databaseMode::requireTableOf);
             new Indexes(dataSource, statements, tables)
                     .check(databaseMode.store().initializeSchema(), databaseMode.records());
             return stores;

@@ -85,7 +85,7 @@ public final class ClusterSchema {
         }
     }
 
-    /** An application that sends no durable message needs no table, so only its first send reports a missing one. */
+    /** An application that sends no durable message needs no table, so a failure does not stop its start. */
     private static void prepareMessages(DataSource dataSource, Tables tables, Dialect dialect) {
         UnaryOperator<String> names =
                 sql -> sql.replaceAll("supervised_message\\b", Matcher.quoteReplacement(tables.message()));
@@ -105,6 +105,23 @@ public final class ClusterSchema {
                     tables.message(),
                     NestedExceptionUtils.getMostSpecificCause(why).getMessage());
         }
+    }
+
+    /** A durable listener is known at the start, so a deployment without the table fails before it takes a request. */
+    public static void requireMessages(DataSource dataSource, Tables tables, InitializeSchema mode, String listener) {
+        DataAccessException why = whyFails(dataSource, "SELECT id FROM " + tables.message());
+        if (why != null) {
+            throw new InvalidSupervisorSetupException(
+                    "The durable listener " + listener + " needs the table '" + tables.message()
+                            + "', which is missing or cannot be read: "
+                            + NestedExceptionUtils.getMostSpecificCause(why).getMessage(),
+                    howToCreateMessages(SupportedDatabases.requireForMode(dataSource), mayCreate(dataSource, mode)),
+                    why);
+        }
+    }
+
+    static String howToCreateMessages(Dialect dialect, boolean create) {
+        return "Create it" + howToRun(String.join(" and then ", dialect.messagesScripts()), create);
     }
 
     static String howToRun(String script, boolean create) {

@@ -145,9 +145,8 @@ public final class MessageInserts {
         }
         return isDenied(cause)
                 ? new SupervisorException(
-                        nothingSent(message) + ", because the table '" + table
-                                + "' is missing, or may not be written. Create it"
-                                + ClusterSchema.howToRun(dialect.messagesScript(), false),
+                        nothingSent(message) + ", because the table '" + table + "' is missing, or may not be written. "
+                                + ClusterSchema.howToCreateMessages(dialect, false),
                         cause)
                 : otherwise;
     }
