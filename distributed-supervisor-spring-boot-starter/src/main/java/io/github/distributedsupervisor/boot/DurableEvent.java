@@ -20,7 +20,10 @@ public final class DurableEvent {
     public static String id() {
         String id = CurrentEvent.id();
         if (id == null) {
-            throw new IllegalStateException("this thread is not handling an event for a @DurableEventListener");
+            throw new IllegalStateException(
+                    "DurableEvent.id() works only on the thread on which the supervisor delivers an event to a @DurableEventListener."
+                            + " Read the id there, and pass it on to other threads. In a test, add @AutoConfigureTestSupervisor and publish the event,"
+                            + " or use Mockito's mockStatic(DurableEvent.class)");
         }
         return id;
     }

@@ -82,9 +82,10 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
                     ", because a call failed: " + FailureText.messageOf(cause) + FailureText.adviceOnWrapper(cause));
         }
         return failure instanceof RuntimeException && !isOfTheLibrary(failure)
-                ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running with"
-                        + " @SupervisedChild(answers = " + failure.getClass().getSimpleName()
-                        + ".class), or for all types with distributed-supervisor.answers. A @SupervisedEntity only has to declare it in its interface"
+                ? ". If its methods throw this exception to refuse a message before they change anything, keep the child running."
+                        + " A @SupervisedEntity declares the exception in its interface, and another child has @SupervisedChild(answers = "
+                        + failure.getClass().getSimpleName()
+                        + ".class). For all types, set distributed-supervisor.answers"
                 : "";
     }
 

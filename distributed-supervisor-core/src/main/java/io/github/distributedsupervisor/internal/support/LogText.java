@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.support;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,7 +119,9 @@ public final class LogText {
             first = first.getCause();
         }
         String text = of(failure.toString());
-        return first.getMessage() == null || text.contains(of(first.getMessage()))
+        String telling =
+                Objects.requireNonNullElse(first.getMessage(), first.getClass().getName());
+        return failure.getCause() == null || of(failure.getMessage()).contains(of(telling))
                 ? text
                 : text + ": " + of(first.toString());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,16 @@ class LogTextTest {
                 .boxed()
                 .reduce(new Exception(FORGED), (cause, i) -> new Exception("more", cause), (a, b) -> a);
         assertThat(LogText.of(thrown)).isNotSameAs(thrown).hasMessage("java.lang.Exception: more");
+    }
+
+    @Test
+    void explanationNamesACauseWithAShortMessageOrNone() {
+        assertThat(LogText.explain(new Exception("down", new ConnectException())))
+                .isEqualTo("java.lang.Exception: down: java.net.ConnectException");
+        assertThat(LogText.explain(new Exception("down", new ConnectException("io"))))
+                .endsWith("ConnectException: io");
+        assertThat(LogText.explain(new Exception(new ConnectException()))).containsOnlyOnce("ConnectException");
+        assertThat(LogText.explain(new ConnectException())).isEqualTo("java.net.ConnectException");
     }
 
     @Test

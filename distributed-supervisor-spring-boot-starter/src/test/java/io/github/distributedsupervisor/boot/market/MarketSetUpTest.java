@@ -7,17 +7,22 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.boot.DurableEvent;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.boot.internal.store.Dialect;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.SentMessage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -149,6 +154,43 @@ class MarketSetUpTest {
             assertThatThrownBy(() -> context.publishEvent(new Listeners.Placed("a", "")))
                     .hasMessageContainingAll("'booking'", "disabled");
         }
+    }
+
+    @Test
+    void theIdOfAnEventOutsideADeliveryNamesTheRemedy() {
+        assertThatThrownBy(DurableEvent::id).hasMessageContaining("@AutoConfigureTestSupervisor");
+    }
+
+    @Test
+    @Tag("slow")
+    void aListenerWithoutItsTableStopsTheStartUntilTheNamedScriptsHaveRun() {
+        assertThatThrownBy(
+                        () -> startAfterScripts("schema", "cluster", "records").close())
+                .hasStackTraceContaining("needs the table 'supervised_message'")
+                .satisfies(failure ->
+                        assertThat(actionOf(failure)).containsSubsequence("messages-h2.sql", "messages-2-h2.sql"));
+
+        try (ConfigurableApplicationContext context =
+                startAfterScripts("schema", "cluster", "records", "messages", "messages-2")) {
+            assertThat(count(context)).containsOnly(1L);
+        }
+    }
+
+    private static String actionOf(Throwable failure) {
+        return failure instanceof InvalidSupervisorSetupException refusal
+                ? refusal.action()
+                : actionOf(failure.getCause());
+    }
+
+    private static ConfigurableApplicationContext startAfterScripts(String... scripts) {
+        List<String> properties = new ArrayList<>(Market.properties(EntityContract.withStore(Clusters.h2())));
+        properties.add("distributed-supervisor.store.initialize-schema=never");
+        properties.add("spring.sql.init.mode=always");
+        properties.add("spring.sql.init.schema-locations="
+                + Stream.of(scripts)
+                        .map(script -> "classpath:" + Dialect.SCRIPTS + script + "-h2.sql")
+                        .collect(Collectors.joining(",")));
+        return start(properties, "short-form");
     }
 
     private static ConfigurableApplicationContext start(List<String> properties, String profile) {
