@@ -9,14 +9,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Holds one turn at a {@link Point}, until the test has caused its fault. */
+/** Holds turns at a {@link Point}, until the test has caused its fault. */
 final class Traps {
 
     private final AtomicReference<@Nullable Trap> armed = new AtomicReference<>();
     private final JdbcTemplate sql;
     private volatile CompletableFuture<Boolean> released = new CompletableFuture<>();
 
-    private record Trap(String kind, Point point, CompletableFuture<String> caught) {}
+    private record Trap(
+            String kind, Point point, CompletableFuture<String> caught, CompletableFuture<Boolean> released) {}
 
     Traps(JdbcTemplate sql) {
         this.sql = sql;
@@ -24,8 +25,7 @@ final class Traps {
 
     /** Waits until the next turn of this kind is at the point. Returns its child and its key. */
     String catchNext(String kind, Point point) {
-        Trap trap = new Trap(kind, point, new CompletableFuture<>());
-        released = new CompletableFuture<>();
+        Trap trap = new Trap(kind, point, new CompletableFuture<>(), released);
         armed.set(trap);
         String turn = trap.caught().join();
         if (point == Point.IN_COMMIT) {
@@ -39,6 +39,7 @@ final class Traps {
     void release() {
         armed.set(null);
         released.complete(true);
+        released = new CompletableFuture<>();
     }
 
     /** Called by a method at the end of its SQL. */
@@ -49,7 +50,7 @@ final class Traps {
         }
         Runnable hold = () -> {
             trap.caught().complete(child + " " + key);
-            released.join(); // ignores interrupts, as a paused process does
+            trap.released().join(); // ignores interrupts, as a paused process does
         };
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.TimeLimits;
+import io.github.distributedsupervisor.multijvm.bookings.BookingApplication;
 import io.github.distributedsupervisor.multijvm.bookings.Point;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.Call;
 import io.github.distributedsupervisor.multijvm.faults.BookingClients.How;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /** The faults of the replicas 0 and 1 of {@link Bookings}. Each has ended when its method returns. */
@@ -21,6 +23,8 @@ final class BookingFaults {
 
     /** For the start of the database's client, which measures the wait. */
     private static final Duration MEASURING = Duration.ofSeconds(1);
+
+    private static final int OPEN_SENDERS = 6;
 
     private final Random random = new Random(Scenario.SEED);
     private final Bookings bookings;
@@ -87,6 +91,25 @@ final class BookingFaults {
         awaitRow(turn);
         cluster.processes.resume(turn.node());
         bookings.release(turn);
+    }
+
+    /**
+     * The paused node keeps the uncommitted rows of several senders, because their transactions have no time limit. Their
+     * clients retry on the other node, which must deliver later events meanwhile.
+     */
+    void pauseOpenSenders() throws Exception {
+        int host = bookings.hostOf("booking:events");
+        List<Caught> senders = Stream.generate(() -> bookings.catchTurn(host, "sender", Point.BEFORE_COMMIT))
+                .limit(OPEN_SENDERS)
+                .toList();
+        cluster.processes.pause(host);
+        bookings.clients.awaitMore(OPEN_SENDERS * BookingApplication.POOL_SIZE);
+        long last = bookings.number("select coalesce(max(id), 0) from supervised_message");
+        patiently("the events of the other senders")
+                .until(() -> bookings.number("select count(*) from supervised_message where id <= " + last) == 0);
+        cluster.processes.resume(host);
+        bookings.release(senders.get(0));
+        senders.forEach(this::awaitRow);
     }
 
     private void awaitFree(Caught turn, String tableAndColumn, Duration limit) throws Exception {

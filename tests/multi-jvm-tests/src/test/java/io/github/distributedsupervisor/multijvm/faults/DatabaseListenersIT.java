@@ -54,6 +54,7 @@ class DatabaseListenersIT {
                     new Fault("kill of a listener after its commit", () -> faults.kill("listener", AFTER_COMMIT)),
                     new Fault("pause in the method of a listener", () -> faults.pause("listener", IN_METHOD)),
                     new Fault("pause after the deletion", () -> faults.pause("listener", BEFORE_COMMIT)),
+                    new Fault("pause of open senders", faults::pauseOpenSenders),
                     new Fault("split", () -> faults.split("listener", IN_METHOD)),
                     new Fault("cut of all connections", faults::cutAllConnections),
                     new Fault("late commit of a sender", () -> faults.commitLate("sender")),
