@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.multijvm.bookings;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+
 /**
  * The statements of the application that differ between the databases.
  *
@@ -53,7 +55,10 @@ public record BookingSql(
         return of(System.getProperty("spring.datasource.url"));
     }
 
-    static String insertUnlessPresent(String into) {
-        return ofNode().unlessPresent.formatted(into);
+    /** A retry waits for the row of its first attempt. Without a timeout, the retries behind a paused node would exhaust the pool. */
+    static boolean insertUnlessPresent(JdbcTemplate sql, String into, Object... values) {
+        JdbcTemplate limited = new JdbcTemplate(sql);
+        limited.setQueryTimeout(1);
+        return limited.update(ofNode().unlessPresent.formatted(into), values) == 1;
     }
 }

@@ -27,7 +27,7 @@ class OrderListeners {
     /** A repeated request publishes nothing, because its row is there. */
     @Transactional
     long publish(String key, boolean rollsBack) {
-        if (sql.update(BookingSql.insertUnlessPresent("into sent (request) values (?)"), key) == 1) {
+        if (BookingSql.insertUnlessPresent(sql, "into sent (request) values (?)", key)) {
             events.publishEvent(new Placed(key));
             if (!rollsBack) {
                 book("sender", key);

@@ -10,12 +10,8 @@ record SendingService(DistributedSupervisor supervisor, JdbcTemplate sql, Transa
     long send(String sender, String key, boolean rollsBack) {
         String receiver = Purse.receiverOf(key);
         transaction.executeWithoutResult(status -> {
-            if (sql.update(
-                            BookingSql.insertUnlessPresent("into sent (request, sender, receiver) values (?, ?, ?)"),
-                            key,
-                            sender,
-                            receiver)
-                    == 1) {
+            if (BookingSql.insertUnlessPresent(
+                    sql, "into sent (request, sender, receiver) values (?, ?, ?)", key, sender, receiver)) {
                 supervisor.messages().to(Purse.TYPE, receiver, Purse.class).receive(key, 0);
             }
             if (rollsBack) {
