@@ -4,6 +4,8 @@ package io.github.distributedsupervisor.multijvm.bookings;
 public enum Point {
     /** The method has run its SQL, and has not returned. */
     IN_METHOD,
+    /** The host has decided to commit. At the next point, MySQL has already got the time limit that would end a paused transaction. */
+    BEFORE_LIMIT,
     /** The host has made all its own checks, and is about to write the child's row. */
     BEFORE_ROW,
     /** The child's row is written, and so locked. */

@@ -56,6 +56,9 @@ final class WatchedPool extends HikariDataSource {
             reach(Point.AFTER_COMMIT);
             return null;
         }
+        if (method.getName().equals("setNetworkTimeout")) {
+            reach(Point.BEFORE_LIMIT);
+        }
         if (method.getName().equals("prepareStatement")
                 && arguments[0] instanceof String sql
                 && sql.contains(OWNERSHIP)) {

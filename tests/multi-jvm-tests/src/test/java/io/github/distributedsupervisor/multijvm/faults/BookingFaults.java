@@ -124,7 +124,7 @@ final class BookingFaults {
 
     /** Both nodes still reach the database. The caught turn continues when one of them has lost. */
     void split() throws Exception {
-        split("patient", Point.BEFORE_ROW);
+        split("patient", Point.BEFORE_LIMIT);
     }
 
     void split(String kind, Point point) throws Exception {

@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.multijvm.faults;
 
 import static io.github.distributedsupervisor.multijvm.bookings.Point.AFTER_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_COMMIT;
-import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_ROW;
+import static io.github.distributedsupervisor.multijvm.bookings.Point.BEFORE_LIMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_COMMIT;
 import static io.github.distributedsupervisor.multijvm.bookings.Point.IN_METHOD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +68,7 @@ class DatabaseTransactionsIT {
                     new Fault("kill after the commit", () -> faults.kill("state", AFTER_COMMIT)),
                     new Fault("kill in the commit of the job", () -> faults.kill("job", IN_COMMIT)),
                     new Fault("pause in the method", () -> faults.pause("row", IN_METHOD)),
-                    new Fault("pause before the child's row", () -> faults.pause("patient", BEFORE_ROW)),
+                    new Fault("pause before the child's row", () -> faults.pause("patient", BEFORE_LIMIT)),
                     new Fault("pause before the commit", () -> faults.pause("row", BEFORE_COMMIT)),
                     new Fault("split", faults::split),
                     new Fault("cut of all connections", faults::cutAllConnections),
@@ -140,7 +140,7 @@ class DatabaseTransactionsIT {
             cluster.addOption("-D" + BookingApplication.WITHOUT_OWNERSHIP + "=true");
             bookings.start();
 
-            new BookingFaults(bookings).pause("patient", BEFORE_ROW);
+            new BookingFaults(bookings).pause("patient", BEFORE_LIMIT);
 
             await().untilAsserted(() -> assertThat(bookings.violations())
                     .anyMatch(violation -> violation.startsWith(BookingAudit.TWO_ROWS)));
