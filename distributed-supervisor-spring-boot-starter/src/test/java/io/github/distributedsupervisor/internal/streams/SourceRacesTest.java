@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.streams;
 
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.RETURNS_DEFAULTS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
@@ -22,7 +23,11 @@ import org.junit.jupiter.api.Test;
  */
 class SourceRacesTest {
 
-    private final ServedStream stream = mock();
+    /** On newer JDKs, {@code wait} is no native method, so a mock would replace it and keep the lock. */
+    private final ServedStream stream = mock(
+            ServedStream.class,
+            call -> call.getMethod().getName().equals("wait") ? call.callRealMethod() : RETURNS_DEFAULTS.answer(call));
+
     private final BackgroundWork work = mock(RETURNS_DEEP_STUBS);
     private final Flow.Subscription subscription = mock();
     private final Source source =
