@@ -3,10 +3,6 @@ package io.github.distributedsupervisor.test.internal.caller;
 import jakarta.persistence.EntityManager;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.ClassUtils;
 
@@ -25,26 +21,12 @@ final class ManagedEntities {
     /** Only Hibernate lists its entities. Those of another provider are detached. */
     static void refresh(Collection<Object> resources) {
         for (EntityManager manager : managersIn(resources)) {
-            if (HIBERNATE && manager.getDelegate() instanceof SessionImplementor session) {
-                refresh(session);
+            if (HIBERNATE && HibernateEntities.areIn(manager)) {
+                HibernateEntities.refresh(manager);
             } else {
                 manager.clear();
             }
         }
-    }
-
-    /** A failed refresh would mark the transaction for a rollback. */
-    private static void refresh(SessionImplementor session) {
-        Map<Boolean, List<Object>> byHasRow = Stream.of(
-                        session.getPersistenceContext().reentrantSafeEntityEntries())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.partitioningBy(entity -> session.getEntityPersister(null, entity)
-                                .getDatabaseSnapshot(session.getIdentifier(entity), session)
-                        != null));
-        byHasRow.getOrDefault(true, List.of()).stream()
-                .filter(session::contains)
-                .forEach(session::refresh);
-        byHasRow.getOrDefault(false, List.of()).forEach(session::detach);
     }
 
     private static List<EntityManager> managersIn(Collection<Object> resources) {
