@@ -29,6 +29,7 @@ public final class BackgroundWork {
     private final ChildThread thread;
     private final Mailbox mailbox;
     private final Turns turns;
+    private final TurnEnds ends;
     private final Reminders reminders;
     private final ProcessServices services;
     /** Created on first use, because most children have no such work. Its content is guarded by this object. */
@@ -68,13 +69,14 @@ public final class BackgroundWork {
         Set<Unsaved> unsaved = new HashSet<>();
     }
 
-    BackgroundWork(InstanceParts parts, Turns turns, Reminders reminders) {
+    BackgroundWork(InstanceParts parts, Turns turns, TurnEnds ends, Reminders reminders) {
         this.child = parts.child();
         this.ending = parts.ending();
         this.thread = parts.thread();
         this.mailbox = parts.mailbox();
         this.services = parts.services();
         this.turns = turns;
+        this.ends = ends;
         this.reminders = reminders;
     }
 
@@ -390,8 +392,8 @@ public final class BackgroundWork {
     /** The reply for the failure of a source. It ends a stream, and never the child. */
     public Reply failure(Child target, Throwable failure) {
         ending.reportIfFatal(failure);
-        boolean refused = child.isRefusal(target, failure);
+        boolean asItself = child.isRefusal(target, failure) || ends.keepsItsClass(failure);
         return Reply.Failed.of(
-                failure, false, refused, services.calls().writer().write(failure));
+                failure, false, asItself, services.calls().writer().write(failure));
     }
 }

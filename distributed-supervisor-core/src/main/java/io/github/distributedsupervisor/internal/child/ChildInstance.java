@@ -64,9 +64,9 @@ final class ChildInstance {
         this.commits = new FailedCommits(parts, state);
         this.ends = new TurnEnds(parts, commits);
         this.turns = new Turns(parts, state, reminders, ends);
-        this.background = new BackgroundWork(parts, turns, reminders);
+        this.background = new BackgroundWork(parts, turns, ends, reminders);
         this.once = new OnceCalls(parts, state, reminders);
-        this.messages = new MessageHandling(parts, background, once, invoker);
+        this.messages = new MessageHandling(parts, background, ends, once, invoker);
         this.runs = new RunHandling(parts, timers, reminders);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);

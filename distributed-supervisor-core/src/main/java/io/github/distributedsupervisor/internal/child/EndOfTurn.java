@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * How one turn has ended, and what follows from that.
  *
  * @param failure null when its code has returned, and nothing has failed afterwards
- * @param refused whether the caller gets the failure as itself: it comes from an interceptor, or is a business exception of an entity
+ * @param refused whether the failure comes from an interceptor that has refused the call
  * @param why continues a sentence that begins with the child; empty unless the failure is no fault of the child
  */
 record EndOfTurn(

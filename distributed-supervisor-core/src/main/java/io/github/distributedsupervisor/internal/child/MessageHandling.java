@@ -37,14 +37,16 @@ final class MessageHandling {
     private final ChildObject child;
     private final ProcessServices services;
     private final BackgroundWork background;
+    private final TurnEnds ends;
     private final OnceCalls once;
     private final Invoker invoker;
 
-    MessageHandling(InstanceParts parts, BackgroundWork background, OnceCalls once, Invoker invoker) {
+    MessageHandling(InstanceParts parts, BackgroundWork background, TurnEnds ends, OnceCalls once, Invoker invoker) {
         this.parts = parts;
         this.child = parts.child();
         this.services = parts.services();
         this.background = background;
+        this.ends = ends;
         this.once = once;
         this.invoker = invoker;
     }
@@ -261,11 +263,12 @@ final class MessageHandling {
             return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
         }
 
-        private Reply failureOf(Throwable thrown, boolean isCrash, boolean asItself) {
+        private Reply failureOf(Throwable thrown, boolean isCrash, boolean isRefusal) {
             if (thrown instanceof UncallableException) {
                 return new Reply.Invalid(FailureText.messageOf(thrown));
             }
             Thrown copy = task != null ? null : services.calls().writer().write(thrown);
+            boolean asItself = isRefusal || (!isCrash && ends.keepsItsClass(thrown));
             return Reply.Failed.of(thrown, isCrash, asItself, copy);
         }
 

@@ -227,8 +227,8 @@ final class OnceCalls {
     /** Completes the receipt of a call, or forgets it. */
     void end(Begun call, Reply reply, EndOfTurn turn) {
         close(call);
-        boolean freesKey =
-                call.id.isKey() && (turn.end() == End.RETRY_LATER || (isRefusal(reply) && hasChangedNothing(call)));
+        boolean freesKey = call.id.isKey()
+                && (turn.end() == End.RETRY_LATER || (isRefusal(reply, turn) && hasChangedNothing(call)));
         if (freesKey || turn.outcome().saved() == Saved.NOTHING) {
             cancel(call);
         } else {
@@ -273,8 +273,8 @@ final class OnceCalls {
     }
 
     /** Such a call does not use up its key. But an interceptor can also refuse the result, so the state is compared too. */
-    private static boolean isRefusal(Reply reply) {
+    private static boolean isRefusal(Reply reply, EndOfTurn turn) {
         return (reply instanceof Reply.Invalid invalid && !invalid.message().startsWith(Reply.Invalid.ANSWER))
-                || (reply instanceof Reply.Failed failed && failed.refused());
+                || (reply instanceof Reply.Failed && turn.refused());
     }
 }

@@ -82,7 +82,7 @@ final class TurnEnds {
                 TurnRules.decide(ofChild, kind, end),
                 result,
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
-                refused || (failure != null && keepsItsClass(failure)),
+                refused,
                 why);
     }
 
@@ -203,7 +203,7 @@ final class TurnEnds {
                         .anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
     }
 
-    /** Whether the caller gets a business exception as itself, although its interface may not declare it. */
+    /** Whether the caller gets a business exception as itself, although its interface may not declare it. Can be called on any thread. */
     boolean keepsItsClass(Throwable failure) {
         return child.traits().entity() && !(failure instanceof ChildReplyException) && isListed(failure);
     }

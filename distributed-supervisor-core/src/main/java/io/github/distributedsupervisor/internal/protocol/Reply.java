@@ -22,7 +22,7 @@ public sealed interface Reply {
      * The child threw an exception.
      *
      * @param crashed false when the exception is an answer
-     * @param refused whether an interceptor threw it instead of the child's own code
+     * @param refused whether the caller gets it as itself: an interceptor threw it, or it is a business exception of an entity
      * @param thrown null for an error, and from a node of the first release
      */
     record Failed(

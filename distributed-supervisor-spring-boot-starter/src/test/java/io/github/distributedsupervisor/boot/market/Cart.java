@@ -6,6 +6,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 public interface Cart {
 
@@ -37,6 +39,18 @@ public interface Cart {
     void add(String article) throws SoldOut, IOException;
 
     void addInTransaction(@RequestKey String key, String article) throws SoldOut, IOException;
+
+    /** Throws {@link Closed} before any change if the article is missing. */
+    void remove(@RequestKey String key, String article);
+
+    void removeInTransaction(@RequestKey String key, String article);
+
+    /** Advice outside its transaction throws {@link Closed} after the commit. */
+    void addLast(@RequestKey String key, String article);
+
+    Flux<String> closedStream();
+
+    Mono<String> closedMono();
 
     String summary();
 }

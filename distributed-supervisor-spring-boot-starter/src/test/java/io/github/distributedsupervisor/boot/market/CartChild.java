@@ -10,6 +10,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 @SupervisedEntity(value = "cart", expireAfter = "30d")
 public class CartChild extends EntityChild<List<String>> implements Cart {
@@ -57,6 +59,35 @@ public class CartChild extends EntityChild<List<String>> implements Cart {
     @Transactional
     public void addInTransaction(String key, String article) throws IOException {
         add(article);
+    }
+
+    @Override
+    public void remove(String key, String article) {
+        if (!state().remove(article)) {
+            throw new Closed();
+        }
+    }
+
+    @Override
+    @Transactional
+    public void removeInTransaction(String key, String article) {
+        remove(key, article);
+    }
+
+    @Override
+    @Transactional
+    public void addLast(String key, String article) {
+        state().add(article);
+    }
+
+    @Override
+    public Flux<String> closedStream() {
+        return Flux.just("tea").concatWith(closedMono());
+    }
+
+    @Override
+    public Mono<String> closedMono() {
+        return Mono.error(new Closed());
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +96,38 @@ abstract class EntityContract {
 
         assertThat(cart.summary()).isEqualTo("tea");
         assertThat(booked()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBusinessExceptionThatChangedNothingUsesUpItsKey(boolean inTransaction) throws IOException {
+        BiConsumer<String, String> remove = inTransaction ? cart::removeInTransaction : cart::remove;
+        assertThatThrownBy(() -> remove.accept("first", "tea")).isInstanceOf(Cart.Closed.class);
+        cart.add("tea");
+
+        assertThatThrownBy(() -> remove.accept("first", "tea")).isInstanceOf(Cart.Closed.class);
+        assertThat(cart.summary()).isEqualTo("tea");
+
+        remove.accept("second", "tea");
+        assertThat(cart.summary()).isEmpty();
+    }
+
+    @Test
+    void aBusinessExceptionOfAMonoOrAStreamArrivesAsItself() {
+        for (int node = 0; node < 2; node++) {
+            Cart caller = cluster.supervisor(node).entity(Cart.class, id);
+            assertThatThrownBy(() -> caller.closedMono().block()).isInstanceOf(Cart.Closed.class);
+            assertThatThrownBy(() -> caller.closedStream().blockLast()).isInstanceOf(Cart.Closed.class);
+        }
+    }
+
+    @Test
+    void aBusinessExceptionOfAdviceAfterTheCommitArrivesAsItself() {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> cart.addLast("key", "tea")).isInstanceOf(Cart.Closed.class);
+        }
+
+        assertThat(cart.summary()).isEqualTo("tea");
     }
 
     @Test

@@ -12,9 +12,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
+import org.springframework.context.annotation.Role;
 
 /** An application with entities and durable listeners. */
 @EnableAutoConfiguration
@@ -77,6 +83,19 @@ class Market {
             setState(state() + 1);
             return state();
         }
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static Advisor closingAdvice() {
+        NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor((MethodInterceptor) call -> {
+            call.proceed();
+            throw new Cart.Closed();
+        });
+        advisor.setMappedName("addLast");
+        advisor.setClassFilter(Cart.class::isAssignableFrom);
+        advisor.setOrder(0);
+        return advisor;
     }
 
     static List<String> properties(List<String> others) {

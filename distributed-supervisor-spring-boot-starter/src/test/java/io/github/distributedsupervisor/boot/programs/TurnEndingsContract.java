@@ -77,6 +77,19 @@ abstract class TurnEndingsContract {
                 .containsEntry(Aspect.CRASHES, 0);
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "(DURABLE|TRANSACTIONAL)(_ENTITY)?(_ANNOTATED)?")
+    void aBusinessExceptionThatChangedNothingIsRemembered(Kind kind) {
+        for (Ending ending : List.of(Ending.LISTED_EXCEPTION, Ending.CHECKED_EXCEPTION)) {
+            Step refused = Step.of(1, Work.KEYED_CALL).with(ending).with(Then.MOVE);
+
+            assertThat(after(kind, refused, Step.of(2, Work.KEYED_CALL, Effect.STATE)))
+                    .containsEntry(Aspect.ATTEMPTS, 0)
+                    .containsEntry(Aspect.ANSWER, ending)
+                    .containsEntry(Aspect.STATE, List.of());
+        }
+    }
+
     /** A slow machine only makes the delays longer. */
     @ParameterizedTest
     @ValueSource(strings = {"wallet", "account"})
