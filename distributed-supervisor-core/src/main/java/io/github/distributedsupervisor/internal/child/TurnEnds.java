@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only. */
+/** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only, except where noted. */
 final class TurnEnds {
 
     private final InstanceParts parts;
