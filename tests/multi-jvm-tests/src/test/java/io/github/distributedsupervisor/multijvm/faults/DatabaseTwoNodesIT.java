@@ -30,8 +30,9 @@ class DatabaseTwoNodesIT {
             cluster.startChildren(0);
             cluster.load(0, 1);
             for (int round = 0; round < ROUNDS; round++) {
-                cutOffDatabase(cluster, random.nextInt(2));
                 int oldest = cluster.node(0).ask("member").get("oldest") == 1 ? 0 : 1;
+                // Either node may have started first, so the seed chooses by age.
+                cutOffDatabase(cluster, random.nextBoolean() ? oldest : 1 - oldest);
                 kill(cluster, 1 - oldest, "kill of the younger node");
                 kill(cluster, oldest, "kill of the older node");
                 split(cluster);
