@@ -53,7 +53,7 @@ spec:
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,supervisorReadiness
             - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.5
+              value: v0.6
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_TYPE
               value: database
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME

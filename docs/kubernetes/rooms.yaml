@@ -64,7 +64,7 @@ spec:
             - name: JAVA_TOOL_OPTIONS # ends the process when it is out of memory, so that Kubernetes starts it again
               value: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
             - name: DISTRIBUTEDSUPERVISOR_DEFAULTS
-              value: v0.5
+              value: v0.6
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_NAME
               value: rooms
             - name: DISTRIBUTEDSUPERVISOR_CLUSTER_KUBERNETES_SERVICEDNS

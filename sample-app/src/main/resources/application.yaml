@@ -34,7 +34,7 @@ management:
         include: health, supervisor
 
 distributed-supervisor:
-  defaults: v0.5
+  defaults: v0.6
   cluster.type: database
   name: ticker-wall
   console:

@@ -18,5 +18,5 @@ spring:
       enabled: true
 
 distributed-supervisor:
-  defaults: v0.5
+  defaults: v0.6
   cluster.type: database

@@ -12,7 +12,7 @@ server:
 management.endpoint.supervisor.access: unrestricted
 
 distributed-supervisor:
-  defaults: v0.5
+  defaults: v0.6
   cluster.type: database
   node-name: node-${server.port}
   console.enabled: true

@@ -7,7 +7,7 @@ import java.util.List;
  * behaves until the application chooses the newer defaults. A setting that is given explicitly always wins.
  *
  * <pre>{@code
- * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_5).build();
+ * DistributedSupervisor.builder(hazelcast).defaults(Defaults.V0_6).build();
  * }</pre>
  */
 public enum Defaults {
@@ -30,11 +30,19 @@ public enum Defaults {
     V0_4("v0.4"),
 
     /**
-     * Recommended. In addition to {@link #V0_4}, the time of the cluster catches up when the clocks of a node and of the
+     * In addition to {@link #V0_4}, the time of the cluster catches up when the clocks of a node and of the
      * database are both ahead of it, as after the machines were suspended. A rollback is no crash or restart in meters, events
      * and the history, and a job that throws {@code RetryLaterException} is retried.
      */
-    V0_5("v0.5");
+    V0_5("v0.5"),
+
+    /**
+     * Recommended. In addition to {@link #V0_5}, a failure harms only its own work, and a program that would lose data silently is
+     * refused. The page {@code docs/older-set-ups.md} lists each difference.
+     *
+     * @since 0.6.0
+     */
+    V0_6("v0.6");
 
     private final String text;
 

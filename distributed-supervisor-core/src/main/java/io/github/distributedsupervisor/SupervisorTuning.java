@@ -146,7 +146,7 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> extends Superviso
     /**
      * Chooses the default behaviour of a version. Explicit settings win, in whichever order they are made.
      *
-     * @param version {@link Defaults#V0_5} is recommended; by default {@link Defaults#V0_2}
+     * @param version {@link Defaults#V0_6} is recommended; by default {@link Defaults#V0_2}
      * @return this
      */
     public B defaults(Defaults version) {

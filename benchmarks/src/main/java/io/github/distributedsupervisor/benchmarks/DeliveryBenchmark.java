@@ -30,7 +30,7 @@ public final class DeliveryBenchmark {
         }
         String own = System.getProperty("java.class.path");
         try (DistantDatabase database = new DistantDatabase();
-                MeasuredCluster now = start(own, database, "v0.5")) {
+                MeasuredCluster now = start(own, database, "v0.6")) {
             try (DistantDatabase other = new DistantDatabase();
                     MeasuredCluster before = start(arguments[0] + "/*" + File.pathSeparator + own, other, "v0.4")) {
                 throughput(now, before);

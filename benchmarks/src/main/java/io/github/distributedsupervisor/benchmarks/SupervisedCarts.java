@@ -18,7 +18,7 @@ final class SupervisedCarts implements Carts {
                     "logging.config=classpath:logback-warnings.xml",
                     "spring.datasource.url=" + System.getProperty(StarterApplication.URL),
                     "spring.datasource.username=postgres",
-                    "distributed-supervisor.defaults=v0.5",
+                    "distributed-supervisor.defaults=v0.6",
                     "distributed-supervisor.call-timeout=1m",
                     "distributed-supervisor.cluster.type=database",
                     "distributed-supervisor.cluster.name=${carts.cluster:carts}",

@@ -22,7 +22,7 @@ public @interface ChildTest {
     /**
      * The version whose default behaviour the probes have, as with {@code distributed-supervisor.defaults}.
      *
-     * @return such as {@code v0.5}; by default {@code v0.2}, and the newest for a {@code @SupervisedEntity}
+     * @return such as {@code v0.6}; by default {@code v0.2}, and {@code v0.5} for a {@code @SupervisedEntity}
      */
     String defaults() default "";
 }

@@ -39,7 +39,7 @@ public @interface SupervisorClusterTest {
     /**
      * The version whose default behaviour the nodes have, as with {@code distributed-supervisor.defaults}.
      *
-     * @return such as {@code v0.5}; by default that of the application, or {@code v0.2} for nodes without Spring
+     * @return such as {@code v0.6}; by default that of the application, or {@code v0.2} for nodes without Spring
      */
     String defaults() default "";
 

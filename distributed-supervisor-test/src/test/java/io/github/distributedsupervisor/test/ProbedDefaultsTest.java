@@ -65,7 +65,7 @@ class ProbedDefaultsTest {
     }
 
     @Nested
-    @ChildTest(defaults = "v0.5")
+    @ChildTest(defaults = "v0.6")
     class WithAnnotation {
 
         @Test

@@ -72,7 +72,7 @@ final class FailedCommits {
                 if (followsCommits()) {
                     before = copy;
                 } else {
-                    warn(failure, "Set distributed-supervisor.defaults=v0.5, which takes them back");
+                    warn(failure, "Set distributed-supervisor.defaults=v0.6, which takes them back");
                 }
             }
 
@@ -137,7 +137,7 @@ final class FailedCommits {
             warn(
                     failure,
                     "Change the child only after that commit, or put @Transactional on the method of the child"
-                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.5")
+                            + (followsCommits() ? "" : " and set distributed-supervisor.defaults=v0.6")
                             + ", which takes them back");
         }
         return Loss.NONE;

@@ -81,7 +81,7 @@ public final class ClockWatch {
                     describe(leads.node()),
                     describe(leads.database()),
                     leads.lateMillis() > 0
-                            ? "Schedules, reminders and delayed messages are late. Set distributed-supervisor.defaults=v0.5, with which the cluster catches up"
+                            ? "Schedules, reminders and delayed messages are late. Set distributed-supervisor.defaults=v0.6, with which the cluster catches up"
                             : "The cluster keeps its time. Correct the clock that is wrong; if both are right, stop all nodes and start them again");
         }
     }

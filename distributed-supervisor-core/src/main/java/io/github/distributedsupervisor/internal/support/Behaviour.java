@@ -21,7 +21,7 @@ public record Behaviour(
     public static Behaviour of(Defaults defaults) {
         return switch (defaults) {
             case V0_2 -> new Behaviour(defaults, false, false, true, false);
-            case V0_3, V0_4, V0_5 -> new Behaviour(defaults, true, true, false, true);
+            case V0_3, V0_4, V0_5, V0_6 -> new Behaviour(defaults, true, true, false, true);
         };
     }
 }

@@ -55,7 +55,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     private static CallRules rules() {
         CallRules plain = CallRules.plain(Account.class.getClassLoader(), Set.of(), Account.CODEC, Defaults.V0_2);
         return new CallRules(
-                plain.answers(), plain.contexts(), plain.writer(), plain.reader(), plain.once(), Defaults.V0_5);
+                plain.answers(), plain.contexts(), plain.writer(), plain.reader(), plain.once(), Defaults.V0_6);
     }
 
     @Override

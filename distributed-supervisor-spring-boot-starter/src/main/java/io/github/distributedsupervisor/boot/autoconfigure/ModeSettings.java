@@ -81,7 +81,7 @@ final class ModeSettings {
             throw new InvalidSupervisorSetupException(
                     ClusterType.IS_DATABASE + ", but distributed-supervisor.store.type is not 'jdbc'.",
                     "Set distributed-supervisor.store.type=jdbc, or leave it out and set"
-                            + " distributed-supervisor.defaults=v0.5" + OR_OFF);
+                            + " distributed-supervisor.defaults=v0.6" + OR_OFF);
         }
         String name = properties.cluster().name();
         if (name == null || name.length() > LONGEST_NAME) {

@@ -90,7 +90,7 @@ final class TransactionalChildren {
         if (properties.cluster().type() != ClusterType.DATABASE) {
             throw new InvalidSupervisorSetupException(
                     need,
-                    "Set distributed-supervisor.defaults=v0.5 and distributed-supervisor.cluster.type=database. A cluster"
+                    "Set distributed-supervisor.defaults=v0.6 and distributed-supervisor.cluster.type=database. A cluster"
                             + " that has run before also needs distributed-supervisor.cluster.records=database.");
         }
         if (beanFactory.getBean(DatabaseMode.class).records() != RecordPlace.DATABASE) {

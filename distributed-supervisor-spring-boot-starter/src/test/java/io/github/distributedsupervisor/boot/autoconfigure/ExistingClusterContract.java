@@ -22,7 +22,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** With {@code defaults: v0.5}, a new cluster begins with rows, and an existing one keeps its records where they are. */
+/** With {@code defaults: v0.6}, a new cluster begins with rows, and an existing one keeps its records where they are. */
 @ExtendWith(OutputCaptureExtension.class)
 abstract class ExistingClusterContract {
 

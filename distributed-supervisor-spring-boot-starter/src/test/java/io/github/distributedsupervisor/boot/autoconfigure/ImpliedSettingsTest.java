@@ -27,11 +27,11 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** What {@code defaults: v0.5} and {@code cluster.type: database} imply, and what a node says about its set-up. */
+/** What {@code defaults: v0.6} and {@code cluster.type: database} imply, and what a node says about its set-up. */
 @ExtendWith(OutputCaptureExtension.class)
 class ImpliedSettingsTest {
 
-    static final String BOTH = "defaults=v0.5 cluster.type=database";
+    static final String BOTH = "defaults=v0.6 cluster.type=database";
 
     /** Has a store, but starts no member. */
     static ApplicationContextRunner stores() {
@@ -86,7 +86,7 @@ class ImpliedSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"defaults=v0.5", "cluster.type=database", "defaults=v0.3 cluster.type=database"})
+    @ValueSource(strings = {"defaults=v0.6", "cluster.type=database", "defaults=v0.3 cluster.type=database"})
     void oneOfThemImpliesNothing(String settings) {
         SupervisorProperties properties = bind(environment(settings));
 
@@ -114,7 +114,7 @@ class ImpliedSettingsTest {
     void environmentVariablesWin(String prefix) {
         StandardEnvironment environment = new StandardEnvironment();
         Map<String, Object> variables = Map.of(
-                prefix + "DEFAULTS", "v0.5",
+                prefix + "DEFAULTS", "v0.6",
                 prefix + "CLUSTER_TYPE", "database",
                 prefix + "CALLTIMEOUT", "3s",
                 prefix + "CLUSTER_RECORDS", "memory",
@@ -154,8 +154,8 @@ class ImpliedSettingsTest {
         BOTH + " cluster.interface=10.0.0.7, no database is configured",
         "defaults=v0.3 cluster.type=database store.type=jdbc cluster.name=shop, no database is configured",
         "defaults=v04 cluster.type=database, but is 'v04'",
-        "defaults=v0.5 cluster.type=databse, databse",
-        "cluster.type=database, set distributed-supervisor.defaults=v0.5"
+        "defaults=v0.6 cluster.type=databse, databse",
+        "cluster.type=database, set distributed-supervisor.defaults=v0.6"
     })
     void mistakeIsNamed(String settings, String cause) {
         stores().withPropertyValues(properties(settings))
@@ -165,7 +165,7 @@ class ImpliedSettingsTest {
 
     @Test
     void misspeltDefaultsAreNamedBeforeTheRefusal(CapturedOutput output) {
-        stores().withPropertyValues(properties("default=v0.5 cluster.type=database"))
+        stores().withPropertyValues(properties("default=v0.6 cluster.type=database"))
                 .run(context -> assertThat(context).hasFailed());
 
         assertThat(output).contains("Did you mean 'distributed-supervisor.defaults'?");
@@ -207,7 +207,7 @@ class ImpliedSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "defaults=v0.5, while all nodes reach each other, all run the children",
+        "defaults=v0.6, while all nodes reach each other, all run the children",
         "min-nodes=majority store.type=jdbc, outlast a stop of all nodes, Transactional children"
     })
     void clusterWithoutTheDatabaseModeGetsTheAdvice(String settings, String guarantee, String risk) {

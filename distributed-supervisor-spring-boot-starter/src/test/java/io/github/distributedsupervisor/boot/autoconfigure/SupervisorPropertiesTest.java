@@ -152,12 +152,12 @@ class SupervisorPropertiesTest {
     void misspeltDefaultsAreRefusedWithTheKnownOnes() {
         assertThat(Defaults.parse(bind(Map.of()).defaults())).isEqualTo(Defaults.V0_2);
         assertThat(List.of("v0.3", "0.3", " V0.3")).allMatch(text -> Defaults.parse(text) == Defaults.V0_3);
-        assertThat(Defaults.values()).allMatch(Defaults.parse("v0.5")::includes);
+        assertThat(Defaults.values()).allMatch(Defaults.parse("v0.6")::includes);
         assertThat(Defaults.V0_3.includes(Defaults.V0_4)).isFalse();
         for (String wrong : List.of("v03", "v0.6", "true")) {
             assertThatThrownBy(() -> bind(Map.of("distributed-supervisor.defaults", wrong)))
                     .rootCause()
-                    .hasMessageContainingAll("[v0.2, v0.3, v0.4, v0.5]", wrong);
+                    .hasMessageContainingAll("[v0.2, v0.3, v0.4, v0.5, v0.6]", wrong);
         }
     }
 }

@@ -49,7 +49,7 @@ class SupervisorStoreAutoConfigurationTest {
     @Test
     void advisesATestWithoutADataSource() {
         runner.withPropertyValues(
-                        "distributed-supervisor.defaults=v0.5", "distributed-supervisor.cluster.type=database")
+                        "distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database")
                 .withClassLoader(new FilteredClassLoader("org.springframework.jdbc", "org.springframework.boot.jdbc"))
                 .run(context -> assertThat(context)
                         .getFailure()

@@ -42,7 +42,7 @@ class CachedContextsTest {
                 "distributed-supervisor.cluster.type=database",
                 "distributed-supervisor.cluster.port=" + PORT
             })
-    @TestPropertySource(properties = "distributed-supervisor.defaults=v0.5")
+    @TestPropertySource(properties = "distributed-supervisor.defaults=v0.6")
     static class Plain {
         @Autowired
         ApplicationContext context;

@@ -56,7 +56,7 @@ class FastFailoverSetUpTest {
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .properties(
-                        "distributed-supervisor.defaults=v0.5",
+                        "distributed-supervisor.defaults=v0.6",
                         "distributed-supervisor.cluster.port="
                                 + (23_000 + 10 * ThreadLocalRandom.current().nextInt(900)))
                 .properties(settings)

@@ -12,7 +12,7 @@ import org.springframework.test.annotation.DirtiesContext;
         classes = Stage.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
-            "distributed-supervisor.defaults=v0.5",
+            "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
             "distributed-supervisor.answers=io.github.distributedsupervisor.boot.programs.Attempt$ListedException",
             "distributed-supervisor.restart.backoff.initial=10ms"

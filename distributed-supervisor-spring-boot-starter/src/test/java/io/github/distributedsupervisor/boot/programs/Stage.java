@@ -87,7 +87,7 @@ class Stage {
         List<String> properties = new ArrayList<>(database);
         Stream.concat(
                         Stream.of(
-                                "defaults=v0.5",
+                                "defaults=v0.6",
                                 "cluster.type=database",
                                 "store.type=jdbc",
                                 "store.initialize-schema=always",

@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 class Shop {
 
     static final List<String> TWO_LINES =
-            List.of("distributed-supervisor.defaults=v0.5", "distributed-supervisor.cluster.type=database");
+            List.of("distributed-supervisor.defaults=v0.6", "distributed-supervisor.cluster.type=database");
 
     interface Counter {
         @Once

@@ -676,7 +676,7 @@ class FailedCommitTest {
             assertThatThrownBy(() -> cart.add("b", Fault.DUPLICATE)).hasMessageContaining("answered with");
 
             assertThat(cart.lines()).containsExactly("a", "b");
-            assertThat(output).contains("a commit of child '" + name, "distributed-supervisor.defaults=v0.5");
+            assertThat(output).contains("a commit of child '" + name, "distributed-supervisor.defaults=v0.6");
         }
 
         @Test

@@ -164,7 +164,7 @@ class TurnsTest {
 
     @BeforeAll
     static void start() {
-        cluster = start(Defaults.V0_5);
+        cluster = start(Defaults.V0_6);
     }
 
     @AfterAll

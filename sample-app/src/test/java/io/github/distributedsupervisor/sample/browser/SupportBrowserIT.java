@@ -56,7 +56,7 @@ class SupportBrowserIT {
                 "--server.port=0",
                 "--logging.level.root=warn",
                 "--management.endpoint.supervisor.access=unrestricted",
-                "--distributed-supervisor.defaults=v0.5",
+                "--distributed-supervisor.defaults=v0.6",
                 "--distributed-supervisor.node-name=shop-1",
                 "--distributed-supervisor.store.type=jdbc",
                 "--distributed-supervisor.store.initialize-schema=always",

@@ -134,7 +134,7 @@ abstract class ListenerContract {
                 "spring.kafka.consumer.auto-offset-reset=earliest"));
         cluster = SupervisorCluster.builder()
                 .nodes(2)
-                .defaults(Defaults.V0_5)
+                .defaults(Defaults.V0_6)
                 .database(Duration.ofSeconds(30))
                 .recordsInDatabase()
                 .classes(Stream.concat(Stream.of(Boot.class), Stream.of(beans)).toArray(Class<?>[]::new))

@@ -27,7 +27,7 @@ import org.springframework.util.unit.DataSize;
  * The properties under {@code distributed-supervisor}. The core checks the values and defines the defaults.
  *
  * @param enabled Whether to create a supervisor.
- * @param defaults Version whose default behaviour applies: 'v0.5', which is recommended, 'v0.4', 'v0.3' or 'v0.2'. A property that is
+ * @param defaults Version whose default behaviour applies: 'v0.6', which is recommended, 'v0.5', 'v0.4', 'v0.3' or 'v0.2'. A property that is
  *     set explicitly wins.
  * @param applyDeclarations Whether existing children follow their declarations and on-demand templates once all nodes
  *     agree on them. Otherwise a child that differs is only reported. True with the defaults v0.3 or later.
@@ -192,7 +192,7 @@ public record SupervisorProperties(
      * @param maxAttempts Number of failed attempts after which a message is a dead letter.
      * @param initialDelay Delay before the second attempt. It doubles with each further one.
      * @param maxDelay Longest delay between two attempts.
-     * @param retryLaterLimit With the defaults v0.5, time for which a message that throws RetryLaterException is retried
+     * @param retryLaterLimit From the defaults v0.5 on, time for which a message that throws RetryLaterException is retried
      *     before it is a dead letter.
      * @param concurrency Maximum number of children of one type that handle messages on a node at the same time.
      * @param types Settings that differ for one type of receivers, or one durable listener.

@@ -24,7 +24,7 @@ class DatabaseTwoNodesIT {
     @Test
     void childrenReturnAndNeverRunTwice() throws Exception {
         try (DatabaseCluster cluster = DatabaseCluster.create("two-nodes", 2)) {
-            cluster.useDefaults(Defaults.V0_5);
+            cluster.useDefaults(Defaults.V0_6);
             cluster.start(0, 1);
             cluster.awaitActive(0, 1);
             cluster.startChildren(0);
