@@ -334,7 +334,11 @@ public final class DistributedSupervisorBuilder extends SupervisorTuning<Distrib
         CallRules calls = CallRules.of(
                 answers,
                 DerivedContext.combine(propagators, derived),
-                new ExceptionClasses(classLoader, messagePackages, exceptionForms),
+                new ExceptionClasses(
+                        classLoader,
+                        messagePackages,
+                        exceptionForms,
+                        settings.behaviour().defaults()),
                 messageCodec,
                 settings.sizeLimits(),
                 OnceRules.of(maxReceiptsSize, settings, store != null),

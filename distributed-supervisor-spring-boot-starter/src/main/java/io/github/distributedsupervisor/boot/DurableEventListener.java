@@ -40,6 +40,8 @@ public @interface DurableEventListener {
     /**
      * How many events it handles at once in the whole cluster, unless {@code distributed-supervisor.messages.types.<name>.concurrency} is set.
      *
+     * <p>The listeners that keep the default also share a bound on each node, which leaves connections to requests.
+     *
      * @return from 1 to 1,000; by default 4
      */
     int concurrency() default 4;
@@ -51,6 +53,16 @@ public @interface DurableEventListener {
      * @return such as {@code 50/s}, {@code 100/m} or {@code 5/10s}; by default there is no limit
      */
     String rate() default "";
+
+    /**
+     * How long one attempt may take, unless {@code distributed-supervisor.messages.types.<name>.timeout} is set. The
+     * method is then interrupted, and the attempt has failed however the method ends. Most socket reads ignore an
+     * interruption, so a client needs its own timeout too.
+     *
+     * @return such as {@code 30s} or {@code 5m}; by default there is no limit
+     * @since 0.6.0
+     */
+    String timeout() default "";
 
     /**
      * Decides on the thread of the publisher whether an event is saved.

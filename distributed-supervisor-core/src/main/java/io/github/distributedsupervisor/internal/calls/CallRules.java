@@ -51,7 +51,7 @@ public record CallRules(
         return of(
                 Set.of(),
                 List.of(),
-                new ExceptionClasses(loader, packages, Map.of()),
+                new ExceptionClasses(loader, packages, Map.of(), defaults),
                 codec,
                 SizeLimits.NONE,
                 new OnceRules(Integer.MAX_VALUE, null, false, () -> null),

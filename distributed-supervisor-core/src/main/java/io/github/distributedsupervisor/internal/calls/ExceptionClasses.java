@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.spi.ExceptionForm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -26,6 +27,7 @@ public final class ExceptionClasses {
     };
 
     private final ClassLoader loader;
+    private final List<String> libraries;
     private final Set<String> packages;
     private final Map<String, ExceptionForm<?>> forms;
 
@@ -35,7 +37,11 @@ public final class ExceptionClasses {
      * @param packages the packages that are allowed in messages
      * @param forms by the names of their classes
      */
-    public ExceptionClasses(ClassLoader loader, Set<String> packages, Map<String, ExceptionForm<?>> forms) {
+    public ExceptionClasses(
+            ClassLoader loader, Set<String> packages, Map<String, ExceptionForm<?>> forms, Defaults defaults) {
+        this.libraries = defaults.includes(Defaults.V0_6)
+                ? List.of("java.", "jakarta.", "org.springframework.", "org.hibernate.")
+                : List.of("java.");
         this.loader = loader;
         this.packages = Set.copyOf(packages);
         this.forms = Map.copyOf(forms);
@@ -47,8 +53,8 @@ public final class ExceptionClasses {
     }
 
     /**
-     * The exception class of a name, if the called method declares it, it has a form, or it is in a package of {@code
-     * java} or in one that is allowed in messages. No other class is loaded, and none is initialized here.
+     * The exception class of a name, if the called method declares it, it has a form, or it is in a package of the
+     * known libraries or in one that is allowed in messages. No other class is loaded, and none is initialized here.
      */
     @Nullable
     Class<?> find(String name, List<Class<?>> declared) {
@@ -60,10 +66,13 @@ public final class ExceptionClasses {
         return type != null && Exception.class.isAssignableFrom(type) ? type : null;
     }
 
+    /** Whether a class is in one of the packages that are allowed in messages. */
+    public boolean isOfApplication(String name) {
+        return packages.stream().anyMatch(each -> each.isEmpty() ? !name.contains(".") : name.startsWith(each + "."));
+    }
+
     private @Nullable Class<?> load(String name) {
-        boolean allowed = name.startsWith("java.")
-                || packages.stream()
-                        .anyMatch(each -> each.isEmpty() ? !name.contains(".") : name.startsWith(each + "."));
+        boolean allowed = libraries.stream().anyMatch(name::startsWith) || isOfApplication(name);
         try {
             return allowed ? Class.forName(name, false, loader) : null;
         } catch (ClassNotFoundException | LinkageError e) {

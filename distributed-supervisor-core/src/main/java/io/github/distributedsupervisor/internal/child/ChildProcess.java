@@ -67,6 +67,9 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     private volatile @Nullable StopOrder canBeGivenUp;
     private volatile @Nullable StopReason ownEnd;
 
+    /** Null unless it is a listener that has started. */
+    private volatile QueueOwner.@Nullable Attempts attempts;
+
     /** Whether it was over before it got its thread, so that the next instance may run. Used only by that thread. */
     private boolean late;
 
@@ -124,6 +127,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
                 Thread.interrupted(); // the interruption was for onStart, not for onStop
                 instance.stop(StopReason.SUPERSEDED, failure == null);
             } else if (failure == null) {
+                attempts = child.get() instanceof QueueOwner queue ? queue.attempts() : null;
                 newOwner.started(this);
             } else {
                 finish();
@@ -367,8 +371,16 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     public CompletableFuture<Stopped> stop(
             StopReason reason, boolean capture, Shutdown stopLimits, @Nullable Duration giveUpAfter) {
         StopOrder stop = new StopOrder(reason, capture, stopLimits);
-        thread.order(() -> stop(stop));
-        thread.wakeOnReserve();
+        Runnable order = () -> {
+            thread.order(() -> stop(stop));
+            thread.wakeOnReserve();
+        };
+        if (attempts != null && giveUpAfter != null) {
+            Runnable resume = attempts.holdWhenIdle(order);
+            stop.cancelWhenDone(List.of(resume::run));
+        } else {
+            order.run();
+        }
         if (giveUpAfter != null) {
             canBeGivenUp = stop;
             stop.cancelWhenDone(List.of(limits.after(giveUpAfter, () -> giveUp(stop))));
@@ -444,6 +456,9 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public void hurry() {
+        if (attempts != null) {
+            attempts.interrupt();
+        }
         limits.interrupt();
         thread.order(turns::cutShort);
         thread.wakeOnReserve();
@@ -537,12 +552,13 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public int currentStep() {
-        return thread.slot.watch() || mustWait() ? thread.step() : 0;
+        int step = thread.slot.watch() || mustWait() ? thread.step() : 0;
+        return attempts != null ? attempts.oldest() : step;
     }
 
     @Override
     public StackTraceElement[] currentStack() {
-        return thread.slot.stack();
+        return attempts != null ? attempts.stackOfOldest() : thread.slot.stack();
     }
 
     @Override
@@ -552,7 +568,12 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean needsDatabase() {
-        return isDurable() || child.maker.factory() instanceof DurableListener.Factory;
+        return isDurable() || isListener();
+    }
+
+    @Override
+    public boolean isListener() {
+        return child.maker.factory() instanceof DurableListener.Factory;
     }
 
     @Override
@@ -592,7 +613,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean delaysStop() {
-        return thread.runs() || turns.anyOpen();
+        return thread.runs() || turns.anyOpen() || (attempts != null && attempts.any());
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure null when its code has returned, and nothing has failed afterwards
  * @param refused whether the failure comes from an interceptor that has refused the call
  * @param why continues a sentence that begins with the child; empty unless the failure is no fault of the child
+ * @param timedOut whether its transaction has run into its own time limit
  */
 record EndOfTurn(
         End end,
@@ -20,7 +21,8 @@ record EndOfTurn(
         @Nullable Object result,
         @Nullable Throwable failure,
         boolean refused,
-        String why) {
+        String why,
+        boolean timedOut) {
 
     /** The delay that the child has asked for; null if it has not. */
     @Nullable

@@ -26,6 +26,8 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
         UNCOUNTED_CRASH,
         /** Only a new instance is certainly without the changes of a turn that was rolled back. */
         ROLLBACK,
+        /** The same after a call of an entity. Other callers wait, so the next instance starts without any pause. */
+        ROLLBACK_OF_CALL,
         /** The same after a conflict or an outage, so the next start is delayed. */
         TRANSIENT_FAILURE
     }
@@ -49,12 +51,16 @@ public record InstanceEnd(Kind kind, boolean reported, Warning warning) {
         };
     }
 
+    InstanceEnd ofCall() {
+        return kind == Kind.ROLLBACK ? new InstanceEnd(Kind.ROLLBACK_OF_CALL, reported, warning) : this;
+    }
+
     public boolean counts() {
         return kind == Kind.CRASH;
     }
 
     public boolean isRollback() {
-        return kind == Kind.ROLLBACK || kind == Kind.TRANSIENT_FAILURE;
+        return kind == Kind.ROLLBACK || kind == Kind.ROLLBACK_OF_CALL || kind == Kind.TRANSIENT_FAILURE;
     }
 
     /** Continues a sentence that begins with the child: what has happened, and what would prevent it. */

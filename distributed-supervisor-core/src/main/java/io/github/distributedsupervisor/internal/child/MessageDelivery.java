@@ -238,34 +238,24 @@ final class MessageDelivery implements Work {
 
     private void failed(EndOfTurn ended) {
         Throwable failure = ended.failure();
-        String cause = failure == null ? "its method has asked for a rollback" : LogText.explain(failure);
-        switch (ended.outcome().retry()) {
-            case NO, SOON -> {} // it stays the next one
-            case BACK_OFF -> backOff(ended, cause);
-            case ATTEMPT ->
-                note(ended.end() == End.FATAL_ERROR ? rules().failedFatally(losses, cause) : rules().crashed(cause));
-            case SET_ASIDE ->
-                note(
-                        failure instanceof UncallableException
-                                ? rules().untried(cause)
-                                : MessageFailure.refusal(message, cause));
-            case DEAD_LETTER -> note(rules().deadLetter(cause));
+        if (ended.outcome().retry() == TurnRules.Retry.BACK_OFF && ended.end() != End.RETRY_LATER) {
+            backOff(ended);
+        } else {
+            note(next(ended, failure == null ? FailedAttempt.ASKED_FOR_ROLLBACK : LogText.explain(failure)));
         }
     }
 
+    private MessageFailure next(EndOfTurn ended, String cause) {
+        boolean cheap = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT && !ended.timedOut();
+        return new FailedAttempt(ended.end(), ended.failure(), cause, cheap).next(rules(), losses);
+    }
+
     /** The note delays the next attempt. It also shows operators a message that never gets through, and lets them discard it. */
-    private void backOff(EndOfTurn ended, String cause) {
-        if (ended.end() == End.RETRY_LATER) {
-            note(rules().retryLater(cause, ended.retryAfter()));
-            return;
-        }
+    private void backOff(EndOfTurn ended) {
         if (parts.ending().wasInterrupted() || parts.owner().owner().outage() != null) {
             return;
         }
-        boolean leftNothing = stage != Stage.WITHOUT_TRANSACTION && ended.end() != End.UNKNOWN_COMMIT;
-        String why = "its receiver " + ended.why();
-        MessageFailure noted =
-                ended.end() == End.NO_TRANSACTION ? rules().notBegun(why) : rules().failedTransiently(why, leftNothing);
+        MessageFailure noted = next(ended, "its receiver " + ended.why());
         if (save(noted) && noted.status() == FailedMessage.Status.DEAD_LETTER) {
             report(noted);
         }

@@ -73,6 +73,12 @@ final class MessageHandling {
         private @Nullable Throwable failure;
         private boolean refused;
 
+        /** Whether the turn can still roll back without a crash when its result is known. */
+        private boolean canRollBack;
+
+        /** The reply of a turn that rolls back because its result cannot be sent; null for any other. */
+        private @Nullable Reply unsendable;
+
         Message(Delivery delivery) {
             this.delivery = delivery;
             this.envelope = delivery.envelope();
@@ -157,6 +163,7 @@ final class MessageHandling {
 
         @Override
         public void begins(boolean inTransaction) {
+            canRollBack = inTransaction || child.kind() == TurnRules.ChildKind.TRANSACTIONAL_ENTITY;
             if (!envelope.kind().isAnswered() && envelope.kind() != Envelope.Kind.STREAM_SIGNAL) {
                 delivery.reply(Reply.Accepted.INSTANCE);
             }
@@ -215,10 +222,14 @@ final class MessageHandling {
         private Reply replyTo(EndOfTurn turn) {
             Throwable thrown = turn.failure();
             if (thrown == null) {
-                return answerOf(task != null ? null : turn.result());
+                return answerOf(task != null ? null : turn.result(), canRollBack && turn.savesAll());
+            }
+            if (unsendable != null) {
+                return unsendable;
             }
             return switch (turn.outcome().retry() == Retry.NO ? turn.outcome().caller() : Caller.UNKNOWN) {
                 case OUTCOME -> failureOf(thrown, false, turn.refused());
+                case EXCEPTION -> failureOf(thrown, !ends.keepsItsClass(thrown), false);
                 case CRASH -> failureOf(thrown, true, false);
                 case RETRY_LATER -> Reply.Failed.of(new RetryLaterException(explain(turn)), false);
                 case UNKNOWN -> new Reply.Lost(explain(turn));
@@ -230,17 +241,27 @@ final class MessageHandling {
                     + services.node().get().name() + "' " + turn.why();
         }
 
-        private Reply answerOf(@Nullable Object result) {
+        private Reply answerOf(@Nullable Object result, boolean beforeCommit) {
             try {
                 Payload payload = Payload.of(result, services.codec());
                 payload.check(services.limits(), child.name);
                 // encoded now, because the thread that sends a held answer must not run code of the application
                 return new Reply.Answer(child.isDurable() ? payload.encoded(services.codec()) : payload);
-            } catch (MessageTooLargeException e) {
-                return Reply.TooLarge.of(e);
             } catch (InvalidMessageException e) {
-                return new Reply.Invalid(Reply.Invalid.ANSWER + FailureText.messageOf(e));
+                String remedy = "Return a record or a list with the values that the caller needs";
+                if (beforeCommit && ends.refuses(this, "has a result that cannot be sent", remedy)) {
+                    unsendable = refusalOf(
+                            e, "the call has rolled back, because its result cannot be sent. " + remedy + ": ");
+                    throw e;
+                }
+                return refusalOf(e, Reply.Invalid.ANSWER);
             }
+        }
+
+        private static Reply refusalOf(InvalidMessageException cause, String beginning) {
+            return cause instanceof MessageTooLargeException large
+                    ? Reply.TooLarge.of(large)
+                    : new Reply.Invalid(beginning + FailureText.messageOf(cause));
         }
 
         @Override
@@ -258,7 +279,7 @@ final class MessageHandling {
                 return false;
             }
             reply = thrown == null
-                    ? answerOf(result)
+                    ? answerOf(result, false)
                     : failureOf(thrown, false, refused || child.isRefusal(child.get(), thrown));
             return receipt != null && !(thrown instanceof RetryLaterException) && once.replaceAnswer(receipt, reply);
         }

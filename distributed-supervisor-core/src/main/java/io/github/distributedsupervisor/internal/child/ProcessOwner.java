@@ -76,8 +76,14 @@ public interface ProcessOwner {
     /** The row of a durable message has got this failure. */
     default void messageFailed(FailedMessage message) {}
 
-    /** A durable listener has thrown an unexpected exception. Called on any thread. */
-    default void eventCrashed(String name, Throwable thrown) {}
+    /** The row of a durable event has got this failure. Called on any thread. */
+    default void eventFailed(FailedMessage event) {}
+
+    /** An entity or a durable listener has thrown an unexpected exception, and goes on. Called on any thread. */
+    default void workFailed(String name, String text, Throwable thrown) {}
+
+    /** Logs a mistake of the application, unless one of this kind was logged before. */
+    default void warnOnce(Object kind, String text) {}
 
     /** Whether the store certainly has the state with which this process starts. */
     default boolean startsFromStore(RunningChild process) {

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.util.UUID;
 
@@ -11,6 +13,9 @@ public interface Reception {
 
     /** Must also be held for the last attempt of a message that may kill its node, so that no other one is blamed with it. */
     Permits.Permit lastChance(Runnable granted);
+
+    /** The slots that the listeners of this node share. */
+    ListenerSlots listenerSlots(ConnectionPool pool);
 
     /** Counts the memory of a child that may have woken for messages. Returns for how long the next one should sleep on. */
     long millisAfterWake();

@@ -113,7 +113,7 @@ final class RunHandling {
             } else if (turn.end() == End.INTERRUPTION) {
                 LOG.warn(
                         "child '{}' was interrupted in its run '{}', which will be repeated", parts.name(), due.name());
-            } else if (retry == Retry.BACK_OFF) {
+            } else if (turn.end() == End.RETRY_LATER) {
                 LOG.info(
                         "child '{}' is going to retry its run '{}': {}",
                         parts.name(),

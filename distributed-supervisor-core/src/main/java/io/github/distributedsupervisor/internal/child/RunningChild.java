@@ -87,6 +87,11 @@ public interface RunningChild {
         return isDurable();
     }
 
+    /** Whether it owns a durable listener, whose methods run beside its turns. */
+    default boolean isListener() {
+        return false;
+    }
+
     /** Whether its answers wait for the save of its state. */
     default boolean isDurable() {
         return false;

@@ -217,6 +217,11 @@ final class TransactionOfTurn {
         return transaction != null && transaction.meetsSetback(failure);
     }
 
+    /** See {@link Transaction#hasTimedOut}. */
+    boolean hasTimedOut(Throwable failure) {
+        return transaction != null && transaction.hasTimedOut(failure);
+    }
+
     /** See {@link Transaction#explain}. */
     String explain(Throwable failure) {
         return transaction == null ? "" : transaction.explain(failure);

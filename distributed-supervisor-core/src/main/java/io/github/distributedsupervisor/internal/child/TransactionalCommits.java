@@ -146,6 +146,22 @@ final class TransactionalCommits implements TurnTransactions {
     }
 
     @Override
+    public boolean hasTimedOut(Throwable failure) {
+        return transaction != null && transaction.hasTimedOut(failure);
+    }
+
+    @Override
+    public boolean commitsDespite(Throwable failure) {
+        return boundary != null && boundary.commitsDespite(failure);
+    }
+
+    @Override
+    public boolean isReadOnly(Work work) {
+        Method method = boundary == null ? work.method() : null;
+        return method != null && transactions.isReadOnly(type, method);
+    }
+
+    @Override
     public String explain(End end, Throwable failure) {
         boolean own = failure instanceof NotCommittedException || failure instanceof UnknownCommitException;
         String cause = own ? failure.getMessage() : LogText.explain(failure);

@@ -87,6 +87,11 @@ final class TurnChanges {
                 || !Arrays.equals(before, state.current());
     }
 
+    /** Whether the turn has certainly changed the state. */
+    boolean ofState() {
+        return before != null && !Arrays.equals(before, state.current());
+    }
+
     /** The receipts and the end of the run, with the state from before the turn. */
     ChildChange answerAlone() {
         return (before == null ? ChildChange.NONE : state.withReceipts(before)).then(reminders.takeEndOfRun());

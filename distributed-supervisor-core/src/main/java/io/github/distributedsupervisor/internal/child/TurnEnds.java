@@ -1,11 +1,8 @@
 package io.github.distributedsupervisor.internal.child;
 
 import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.exception.ChildReplyException;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
-import io.github.distributedsupervisor.internal.calls.ClientErrors;
-import io.github.distributedsupervisor.internal.calls.UncallableException;
+import io.github.distributedsupervisor.internal.child.ExceptionRules.Subject;
 import io.github.distributedsupervisor.internal.child.InstanceEnd.Warning;
 import io.github.distributedsupervisor.internal.child.TransactionOfTurn.Result;
 import io.github.distributedsupervisor.internal.child.TurnRules.ChildKind;
@@ -13,15 +10,12 @@ import io.github.distributedsupervisor.internal.child.TurnRules.End;
 import io.github.distributedsupervisor.internal.child.TurnRules.Instance;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.support.FatalError;
-import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
-import io.github.distributedsupervisor.internal.transactions.DatabaseExceptions;
-import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
-import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
+import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how a turn has ended. What follows from that is left to {@link TurnRules}. Used on the child's thread only, except where noted. */
@@ -59,7 +53,7 @@ final class TurnEnds {
             TurnTransactions transactions,
             boolean ranAlone) {
         Throwable separateSql = transactions.refusedSql(); // the method may have caught it
-        Throwable failure = separateSql != null ? separateSql : thrown != null ? thrown : commits.swallowed();
+        Throwable failure = separateSql != null ? separateSql : thrown != null ? thrown : hiddenFailureOf(work);
         WorkKind kind = work.kind();
         boolean refused = failure != null
                 && kind != WorkKind.RUN
@@ -77,19 +71,43 @@ final class TurnEnds {
         };
         // changes that may belong to other turns stay, like those of a plain child
         ChildKind ofChild = end == End.RETRY_LATER && !ranAlone ? ChildKind.PLAIN : child.kind();
+        // a state that cannot be captured for the commit ends the instance too, but the child has not asked for that
+        boolean askedForCrash = ending.crashed() && transaction != Result.COMMIT_FAILED;
         return new EndOfTurn(
                 end,
-                TurnRules.decide(ofChild, kind, end),
+                failure != null && !askedForCrash && rules().containsFailures()
+                        ? TurnRules.decideContained(ofChild, kind, end)
+                        : TurnRules.decide(ofChild, kind, end),
                 result,
                 end == End.ABNORMAL_STOP ? ending.failure() : failure,
                 refused,
-                why);
+                why,
+                failure != null && transactions.hasTimedOut(failure));
     }
 
-    /** A state that cannot be captured is a crash, whatever the application has listed. */
+    /** Can be called on any thread. */
+    ExceptionRules rules() {
+        ChildFactory factory = child.maker.factory();
+        Subject subject = factory != null && factory.isUrgent() ? Subject.JOB : Subject.CHILD;
+        return new ExceptionRules(
+                subject, child.traits(), ofSpec, parts.services().calls());
+    }
+
+    /** Finds the failure of a method that has returned; null when there is none. */
+    private @Nullable Throwable hiddenFailureOf(Work work) {
+        Throwable ofCommit = commits.swallowed();
+        boolean unfinished = ending.wasInterrupted()
+                && work.kind().isStored()
+                && (rules().subject() == Subject.JOB || rules().has(Defaults.V0_6));
+        return ofCommit == null && unfinished ? new WorkInterruptedException() : ofCommit;
+    }
+
+    /** A state that cannot be captured ends the instance, whatever the application has listed. */
     EndOfTurn ofFailedCapture(Work work, Throwable failure) {
-        return new EndOfTurn(
-                End.CRASH, TurnRules.decide(child.kind(), work.kind(), End.CRASH), null, failure, false, "");
+        TurnRules.Outcome outcome = rules().containsFailures() && FatalError.of(failure) == null
+                ? TurnRules.decideContained(child.kind(), work.kind(), End.FAILED_COMMIT)
+                : TurnRules.decide(child.kind(), work.kind(), End.CRASH);
+        return new EndOfTurn(End.CRASH, outcome, null, failure, false, "", false);
     }
 
     private End ofResult(Result transaction) {
@@ -105,29 +123,24 @@ final class TurnEnds {
     private End ofFailure(
             Work work, Throwable failure, boolean refused, Result transaction, TurnTransactions transactions) {
         WorkKind kind = work.kind();
-        boolean expected =
-                kind != WorkKind.TIMER && (refused || isExpected(failure) || isDeclared(work.method(), failure));
-        boolean commitsAnyway = transaction == Result.OPEN || commits.hasCommitted();
+        ExceptionRules rules = rules();
+        boolean open = transaction == Result.OPEN;
+        boolean commitsAnyway = open || commits.hasCommitted();
+        // as in a bean, an exception in noRollbackFor commits
+        boolean springCommits = rules.containsFailures()
+                && (commits.hasCommitted() || (open && !kind.isStored() && transactions.commitsDespite(failure)));
+        boolean accepted =
+                refused || (failure instanceof Exception && (springCommits || commits.cameAfterCommit(failure)));
+        End end = rules.classify(
+                failure,
+                new ExceptionRules.Attempt(
+                        kind, work.method(), transaction != Result.NOT_BEGUN, accepted, work.isRetry()),
+                // inside the transaction, each conflict rolls back, even if a business exception wraps it
+                (isExpected, chosen) -> transactions.isTransient(failure, isExpected, chosen && !open));
+        boolean expected = end == End.BUSINESS_EXCEPTION || end == End.RETRY_LATER;
         FailedCommits.Loss loss = commits.lossBy(failure, expected);
-        if (failure instanceof UnknownCommitException) {
-            return End.UNKNOWN_COMMIT;
-        }
-        if (failure instanceof SeparateSqlException) {
-            return End.SEPARATE_SQL;
-        }
-        if (FatalError.of(failure) != null && !expected) {
-            return End.FATAL_ERROR;
-        }
-        if (transaction == Result.NOT_BEGUN) {
-            return End.NO_TRANSACTION;
-        }
-        if (failure instanceof BrokenTransactionException) {
-            return End.BROKEN_TRANSACTION;
-        }
-        // inside the transaction, each conflict rolls back, even if a business exception wraps it
-        if (transactions.isTransient(
-                failure, expected, expected && transaction != Result.OPEN && isChosen(work, failure))) {
-            return End.TRANSIENT_FAILURE;
+        if (!expected && end != End.CRASH) {
+            return end;
         }
         if (kind == WorkKind.ONCE_CALL && (ending.wasInterrupted() || (!expected && ending.isUnconfirmed(failure)))) {
             return End.INTERRUPTION; // a stop can cause any exception
@@ -135,81 +148,34 @@ final class TurnEnds {
         if (ending.crashed() || loss == FailedCommits.Loss.INSTANCE || failure instanceof Error) {
             return expected ? End.ABNORMAL_STOP_WITH_ANSWER : End.CRASH;
         }
-        if (transaction == Result.COMMIT_FAILED && asksForRetry(work, failure)) {
-            return End.RETRY_LATER;
+        if (transaction == Result.COMMIT_FAILED && end == End.RETRY_LATER) {
+            return end;
         }
         if (transaction == Result.COMMIT_FAILED || loss == FailedCommits.Loss.TURN) {
             return expected ? End.REFUSED_COMMIT : End.FAILED_COMMIT;
         }
-        return expected ? ofExpected(work, failure, transaction, commitsAnyway) : End.CRASH;
-    }
-
-    private End ofExpected(Work work, Throwable failure, Result transaction, boolean commitsAnyway) {
-        if (work.kind() == WorkKind.RUN && ending.wasInterrupted()) {
+        if (kind == WorkKind.RUN && ending.wasInterrupted() && (expected || rules.containsFailures())) {
             return End.INTERRUPTION;
         }
-        if (asksForRetry(work, failure)) {
-            return End.RETRY_LATER;
+        if (end != End.BUSINESS_EXCEPTION) {
+            return end;
         }
-        boolean unfinished = failure instanceof InterruptedException && transaction == Result.OPEN;
-        return unfinished
+        return failure instanceof InterruptedException && open
                 ? End.ROLLBACK
-                : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : End.BUSINESS_EXCEPTION, transaction);
+                : orRollback(commitsAnyway ? End.COMMITTING_EXCEPTION : end, transaction);
     }
 
-    /** Without a stop, the child may have interrupted itself, so such a run is retried only once. */
-    private boolean asksForRetry(Work work, Throwable failure) {
-        if (failure instanceof InterruptedException) {
-            return work.kind() == WorkKind.MESSAGE || (work.kind() == WorkKind.RUN && !work.isRetry());
+    /** Reports a failure that is no crash. From {@code v0.5} on, a conflict is left to the caller that hears of it. */
+    void warnOf(Work work, EndOfTurn turn) {
+        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) { // the caller's copy lacks the stack trace
+            String next = work.kind().isStored() ? ", and is going to retry it" : "";
+            parts.owner()
+                    .owner()
+                    .workFailed(
+                            child.name,
+                            "entity '" + child.name + "' has rolled back " + describe(work) + next,
+                            Objects.requireNonNull(turn.failure()));
         }
-        ChildFactory factory = child.maker.factory();
-        boolean ofJob = work.kind() == WorkKind.RUN && factory != null && factory.isUrgent();
-        return failure instanceof RetryLaterException && (!ofJob || hasNewDefaults());
-    }
-
-    private boolean isExpected(Throwable failure) {
-        return !(failure instanceof Error || failure instanceof RuntimeException)
-                || failure instanceof RetryLaterException
-                || failure instanceof UncallableException
-                || (failure instanceof Exception && commits.cameAfterCommit(failure))
-                || isListed(failure);
-    }
-
-    /** Whether the application has chosen an exception as the result, so that its cause does not matter. */
-    private boolean isChosen(Work work, Throwable failure) {
-        return isListed(failure)
-                || isDeclared(work.method(), failure)
-                || (work.kind().hasCaller()
-                        && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
-    }
-
-    /** Whether the application has named this exception as a business exception. */
-    boolean isListed(Throwable failure) {
-        return failure instanceof ChildReplyException
-                || (child.traits().entity() && ClientErrors.isOne(failure))
-                || (failure instanceof Exception
-                        && child.traits()
-                                .isAnswer(
-                                        failure,
-                                        ofSpec,
-                                        parts.services().calls().answers()));
-    }
-
-    /** {@code throws Exception} stands for the checked exceptions only, so that a crash stays recognizable. */
-    private boolean isDeclared(@Nullable Method method, Throwable failure) {
-        return child.traits().entity()
-                && method != null
-                && Stream.of(method.getExceptionTypes())
-                        .anyMatch(type -> RuntimeException.class.isAssignableFrom(type) && type.isInstance(failure));
-    }
-
-    /** Whether the caller gets a business exception as itself, although its interface may not declare it. Can be called on any thread. */
-    boolean keepsItsClass(Throwable failure) {
-        return child.traits().entity() && !(failure instanceof ChildReplyException) && isListed(failure);
-    }
-
-    /** Reports a failure of the database. With {@code v0.5}, a rollback is left to the caller that hears of it. */
-    void warnOfDatabase(Work work, EndOfTurn turn) {
         boolean toldCaller = work.kind().hasCaller() && hasNewDefaults();
         if (turn.end() == End.NO_TRANSACTION
                 || turn.end() == End.UNKNOWN_COMMIT
@@ -218,23 +184,60 @@ final class TurnEnds {
         }
     }
 
+    private static String describe(Work work) {
+        Method method = work.method();
+        return switch (work.kind()) {
+            case RUN -> "a reminder or schedule";
+            case MESSAGE -> "a durable message";
+            default -> method == null ? "a turn" : "its method " + method.getName();
+        };
+    }
+
+    /** Whether a mistake fails its turn, as it does from {@code v0.6} on. Earlier defaults log it once instead. */
+    boolean refuses(Work work, String mistake, String remedy) {
+        boolean refuses = rules().has(Defaults.V0_6);
+        if (!refuses) {
+            parts.owner()
+                    .owner()
+                    .warnOnce(
+                            List.of(child.maker.type(), describe(work), mistake),
+                            "child '" + child.name + "' has committed " + describe(work) + ", which " + mistake + ". "
+                                    + remedy + ". With distributed-supervisor.defaults=v0.6, it would roll back");
+        }
+        return refuses;
+    }
+
     /** For a start that has met a conflict or an outage. */
     InstanceEnd ofTransientStart() {
         return InstanceEnd.of(Instance.NEW_AFTER_PAUSE, Warning.NONE, !hasNewDefaults());
     }
 
+    /** See {@link ExceptionRules#isListed}. */
+    boolean isListed(Throwable failure) {
+        return rules().isListed(failure);
+    }
+
+    /** See {@link ExceptionRules#keepsItsClass}. Can be called on any thread. */
+    boolean keepsItsClass(Throwable failure) {
+        return rules().keepsItsClass(failure);
+    }
+
     private boolean hasNewDefaults() {
-        return parts.services().calls().defaults().includes(Defaults.V0_5);
+        return rules().has(Defaults.V0_5);
     }
 
     /** Ends the instance as the rules say. */
-    void endInstance(EndOfTurn turn) {
+    void endInstance(Work work, EndOfTurn turn) {
         Throwable failure = Objects.requireNonNullElseGet(
                 turn.failure(), () -> new SupervisorException("its transaction was rolled back"));
-        ending.end(failure, InstanceEnd.of(turn.outcome().instance(), warningOn(turn, failure), !hasNewDefaults()));
+        InstanceEnd end = InstanceEnd.of(turn.outcome().instance(), warningOn(turn, failure), !hasNewDefaults());
+        ending.end(failure, work.kind().hasCaller() && rules().containsFailures() ? end.ofCall() : end);
     }
 
     private Warning warningOn(EndOfTurn turn, Throwable failure) {
+        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) {
+            return Warning.NONE; // see warnOf
+        }
         if (turn.outcome().retry() == TurnRules.Retry.ATTEMPT) {
             return Warning.MESSAGE;
         }

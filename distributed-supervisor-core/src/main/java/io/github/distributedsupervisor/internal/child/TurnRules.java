@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.child;
 
 /** Decides what follows from the end of a turn. A pure function, which a test holds against the table in {@code docs/exceptions.md}. */
-final class TurnRules {
+public final class TurnRules {
 
     enum ChildKind {
         PLAIN,
@@ -19,7 +19,8 @@ final class TurnRules {
         }
     }
 
-    enum WorkKind {
+    /** What a turn does. */
+    public enum WorkKind {
         CALL,
         /** A call with a receipt, which its sender retries. */
         ONCE_CALL,
@@ -37,6 +38,11 @@ final class TurnRules {
             return this == CALL || this == ONCE_CALL;
         }
 
+        /** Whether it is saved until it has succeeded. */
+        boolean isStored() {
+            return this == MESSAGE || this == RUN;
+        }
+
         /** Whether somebody else can cause it at will, so that its bad input must not quarantine the child. */
         boolean isSent() {
             return hasCaller() || this == CAST || this == MESSAGE;
@@ -44,7 +50,7 @@ final class TurnRules {
     }
 
     /** How a turn has ended. {@link TurnEnds} finds that out. */
-    enum End {
+    public enum End {
         RESULT,
         BUSINESS_EXCEPTION,
         /** A business exception whose transaction commits, unless that turns out to be a {@link #ROLLBACK}. */
@@ -84,6 +90,8 @@ final class TurnRules {
     enum Caller {
         /** The result or the exception of the method. */
         OUTCOME,
+        /** An unexpected exception of an entity, as itself where that is possible. */
+        EXCEPTION,
         CRASH,
         RETRY_LATER,
         UNKNOWN
@@ -159,6 +167,23 @@ final class TurnRules {
             case BROKEN_TRANSACTION ->
                 new Outcome(
                         Saved.ANSWER, Caller.OUTCOME, retry(work, Retry.NO, Retry.NO, Retry.DEAD_LETTER), Instance.NEW);
+        };
+    }
+
+    /** Decides for an entity from {@code v0.6} on. Its turn has rolled back, so only the failed work waits. */
+    static Outcome decideContained(ChildKind child, WorkKind work, End end) {
+        Outcome supervised = decide(child, work, end);
+        Retry retry = retry(work, Retry.NO, Retry.BACK_OFF, Retry.ATTEMPT);
+        // each new instance may set the same timer again
+        Instance ifChanged = work == WorkKind.TIMER ? Instance.NEW_AFTER_PAUSE : Instance.NEW_IF_CHANGED;
+        Instance always = work == WorkKind.TIMER ? Instance.NEW_AFTER_PAUSE : Instance.NEW;
+        return switch (end) {
+            case CRASH, SEPARATE_SQL -> unsaved(Caller.EXCEPTION, retry, ifChanged);
+            case FAILED_COMMIT -> unsaved(Caller.EXCEPTION, retry, always);
+            case REFUSED_COMMIT -> child.isTransactional() ? supervised : unsaved(Caller.OUTCOME, retry, Instance.NEW);
+            case TRANSIENT_FAILURE ->
+                work == WorkKind.CALL || work == WorkKind.RUN ? unsaved(Caller.RETRY_LATER, retry, always) : supervised;
+            default -> supervised;
         };
     }
 

@@ -54,7 +54,22 @@ interface TurnTransactions {
         return false;
     }
 
-    /** Describes such an exception, in a sentence that begins with the child. */
+    /** See {@code Transaction.hasTimedOut}. */
+    default boolean hasTimedOut(Throwable failure) {
+        return false;
+    }
+
+    /** See {@code Transactions.Boundary.commitsDespite}. */
+    default boolean commitsDespite(Throwable failure) {
+        return false;
+    }
+
+    /** Whether the method of some work has a read-only transaction. */
+    default boolean isReadOnly(Work work) {
+        return false;
+    }
+
+    /** Describes a transient failure, in a sentence that begins with the child. */
     default String explain(End end, Throwable failure) {
         return LogText.explain(failure);
     }

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.Saved;
 import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -153,7 +154,7 @@ final class Turns {
     }
 
     private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure, Result transaction) {
-        EndOfTurn turn = endOf(work, result, failure, transaction);
+        EndOfTurn turn = endOf(work, result, failure != null ? failure : changeWhileReadOnly(work), transaction);
         try {
             work.ended(turn);
         } catch (Throwable e) { // a codec of the application can throw anything
@@ -163,17 +164,31 @@ final class Turns {
         carryOut(work, turn);
     }
 
+    /** Refuses the changes of a read-only method of an entity, because JPA discards its part of them silently. */
+    private @Nullable Throwable changeWhileReadOnly(Work work) {
+        String mistake = "has changed the entity although it is @Transactional(readOnly = true)";
+        String remedy = "Give that method a @Transactional without readOnly, or its changes of JPA entities are lost";
+        if (child.traits().entity()
+                && transactions.isReadOnly(work)
+                && (ending.terminates() || changes.ofState())
+                && ends.refuses(work, mistake, remedy)) {
+            return new SeparateSqlException("the entity '" + child.name + "' has saved nothing, because its method "
+                    + Objects.requireNonNull(work.method()).getName() + " " + mistake + ". " + remedy);
+        }
+        return null;
+    }
+
     private void carryOut(Work work, EndOfTurn turn) {
         if (turn.savesAll()) {
             save(work);
             return;
         }
         transactions.dropSent();
-        ends.warnOfDatabase(work, turn);
+        ends.warnOf(work, turn);
         Instance instance = turn.outcome().instance();
         if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
-            ends.endInstance(turn);
-        } else if (turn.end() == End.RETRY_LATER) {
+            ends.endInstance(work, turn);
+        } else if (turn.end() == End.RETRY_LATER || turn.outcome().caller() == TurnRules.Caller.EXCEPTION) {
             commitAndRelease(work); // the state is as before, but a checkpoint may have saved another one
             return;
         }

@@ -1,8 +1,16 @@
 package io.github.distributedsupervisor.internal.events;
 
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.child.ExceptionRules;
+import io.github.distributedsupervisor.internal.child.FailedAttempt;
 import io.github.distributedsupervisor.internal.child.Observing;
+import io.github.distributedsupervisor.internal.child.TurnRules.End;
+import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.events.RunningMethods.Interruption;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -12,9 +20,10 @@ import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import io.github.distributedsupervisor.spi.MessageObserver;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -41,6 +50,7 @@ final class EventCall implements Transaction.Steps {
     private final Transactions.@Nullable Boundary boundary;
     private Stage stage = Stage.WITHOUT_TRANSACTION;
     private @Nullable Transaction transaction;
+    private RunningMethods.@Nullable Call running;
 
     /** What has ended the transaction. Advice outside it must not hide that. */
     private @Nullable Throwable inside;
@@ -51,7 +61,7 @@ final class EventCall implements Transaction.Steps {
         this.event = event;
         this.content = content;
         this.value = value;
-        this.target = new DurableListener.Target(listener.bean());
+        this.target = new DurableListener.Target(listener.bean(), parts.type().idleLimit());
         this.boundary = parts.transactions().boundaryOf(target, listener.beanClass(), listener.method());
     }
 
@@ -67,7 +77,8 @@ final class EventCall implements Transaction.Steps {
 
     /** Returns its failure, or null. */
     @Nullable
-    Throwable run() {
+    Throwable run(RunningMethods.Call call) {
+        running = call;
         Observing observing = parts.services().observing();
         MessageObserver.Handling observer = observing == null
                 ? null
@@ -78,10 +89,13 @@ final class EventCall implements Transaction.Steps {
                         MessageTable.typeOf(parts.name()),
                         parts.incarnation());
         Throwable failure = withAdvice();
+        if (stage != Stage.COMMITTED && call.interruption() != Interruption.NONE && FatalError.of(failure) == null) {
+            failure = call.interruption() == Interruption.STOP ? new WorkInterruptedException() : timeout(failure);
+        }
         if (failure != null && stage == Stage.COMMITTED) {
             LOG.warn(
-                    "advice or a callback has failed after a transaction of child '{}' had committed",
-                    parts.name(),
+                    "advice or a callback has failed after a transaction of the {} had committed",
+                    parts.subject(),
                     failure);
         }
         if (observer != null) {
@@ -89,6 +103,18 @@ final class EventCall implements Transaction.Steps {
             observer.left();
         }
         return failure;
+    }
+
+    /** The method's own exception is only suppressed, so that it does not decide on the retry. */
+    private Throwable timeout(@Nullable Throwable thrown) {
+        Throwable timeout = new SupervisorException("its method has not ended within its timeout of "
+                + Objects.requireNonNull(parts.type().timeout()).toMillis() + " ms");
+        Optional.ofNullable(thrown).ifPresent(timeout::addSuppressed);
+        return timeout;
+    }
+
+    private boolean wasInterrupted() {
+        return Objects.requireNonNull(running).interruption() != Interruption.NONE;
     }
 
     private @Nullable Throwable withAdvice() {
@@ -109,14 +135,14 @@ final class EventCall implements Transaction.Steps {
         inside = null;
         stage = Stage.NOT_BEGUN;
         Transaction open = null;
-        CurrentChild current = CurrentChild.enter(parts.name(), List.of());
+        CurrentChild current = CurrentChild.enterListener(parts.name());
         try {
             open = Objects.requireNonNull(boundary).begin(parts.name());
             transaction = open;
             stage = Stage.NOT_COMMITTED;
             CurrentChild.set(CurrentChild.InTransaction.OPEN); // a call to a child would not roll back
             method.run();
-            if (!open.mustRollBack(null)) {
+            if (!wasInterrupted() && !open.mustRollBack(null)) {
                 Transaction committing = open;
                 open = null;
                 committing.commit(this);
@@ -138,6 +164,9 @@ final class EventCall implements Transaction.Steps {
     @Override
     public void writeRow() {
         Transaction open = Objects.requireNonNull(transaction);
+        if (wasInterrupted()) {
+            throw new NotCommittedException("it was interrupted before its commit");
+        }
         if (!open.delete(event)) {
             throw new NotCommittedException("its event was delivered or discarded meanwhile");
         }
@@ -156,13 +185,28 @@ final class EventCall implements Transaction.Steps {
         CurrentChild.set(CurrentChild.InTransaction.ENDED);
     }
 
-    boolean isTransient(Throwable failure) {
-        return failure instanceof NotCommittedException
-                || parts.transactions().causeOf(failure) != Transactions.Cause.CHILD
-                || (transaction != null && transaction.meetsSetback(failure));
+    /** Describes a call that has not taken effect. The failure is null when its method has asked for a rollback. */
+    FailedAttempt failed(@Nullable Throwable failure) {
+        if (failure == null) {
+            return new FailedAttempt(End.ROLLBACK, null, FailedAttempt.ASKED_FOR_ROLLBACK, false);
+        }
+        End end = ExceptionRules.ofListener(parts.services().calls())
+                .classify(
+                        failure,
+                        new ExceptionRules.Attempt(WorkKind.MESSAGE, null, stage != Stage.NOT_BEGUN, false, false),
+                        (expected, chosen) -> stage == Stage.IN_DOUBT || (!chosen && isTransient(failure)));
+        return new FailedAttempt(
+                end,
+                failure,
+                LogText.explain(failure)
+                        + (transaction == null || wasInterrupted() ? "" : transaction.explain(failure)),
+                stage == Stage.NOT_COMMITTED && transaction != null && !transaction.hasTimedOut(failure));
     }
 
-    String explain(Throwable failure) {
-        return LogText.explain(failure) + (transaction == null ? "" : transaction.explain(failure));
+    private boolean isTransient(Throwable failure) {
+        return !(failure instanceof RetryLaterException)
+                && (failure instanceof NotCommittedException
+                        || parts.transactions().causeOf(failure) != Transactions.Cause.CHILD
+                        || (transaction != null && transaction.meetsSetback(failure)));
     }
 }

@@ -1,14 +1,13 @@
 package io.github.distributedsupervisor.internal.events;
 
 import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.child.FailedAttempt;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.Reception;
+import io.github.distributedsupervisor.internal.child.TurnRules;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
-import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
@@ -20,14 +19,13 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Makes one attempt at an event, on the calling thread, and saves its failure by the rules of messages. Any thread. */
 final class EventDelivery {
@@ -41,25 +39,26 @@ final class EventDelivery {
         UNCHANGED
     }
 
-    /** What method security and validation throw. */
-    private static final Set<String> DENIALS = Set.of(
-            "org.springframework.security.access.AccessDeniedException",
-            "org.springframework.security.core.AuthenticationException",
-            "jakarta.validation.ConstraintViolationException");
+    private static final Logger LOG = LogText.logger(EventDelivery.class);
+
+    /** A wait for a permit looks this often whether the listener is stopping, and ends after a minute. */
+    private static final long LOOK_MILLIS = 100;
+
+    private static final int MAX_LOOKS = 600;
 
     private final ListenerParts parts;
     private final ProcessServices services;
     private final EventRows rows;
     private final Reception reception;
-    private final BooleanSupplier interrupted;
+    private final RunningMethods methods;
     private final AtomicLong begunAt;
 
-    EventDelivery(ListenerParts parts, Reception reception, BooleanSupplier interrupted) {
+    EventDelivery(ListenerParts parts, Reception reception, RunningMethods methods) {
         this.parts = parts;
         this.services = parts.services();
         this.rows = parts.table().events();
         this.reception = reception;
-        this.interrupted = interrupted;
+        this.methods = methods;
         this.begunAt = new AtomicLong(parts.time().nanos());
     }
 
@@ -89,11 +88,15 @@ final class EventDelivery {
         return Result.NO_LONGER_DUE;
     }
 
-    private static Result holding(Function<Runnable, Permits.Permit> permits, Supplier<Result> work) {
+    private Result holding(Function<Runnable, Permits.Permit> permits, Supplier<Result> work) {
         CountDownLatch granted = new CountDownLatch(1);
         Permits.Permit permit = permits.apply(granted::countDown);
         try {
-            return permit.acquire() || granted.await(1, TimeUnit.MINUTES) ? work.get() : Result.UNCHANGED;
+            boolean held = permit.acquire();
+            for (int i = 0; !held && i < MAX_LOOKS && !methods.isClosed(); i++) {
+                held = granted.await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            return held ? work.get() : Result.UNCHANGED;
         } catch (InterruptedException e) {
             return Result.UNCHANGED;
         } finally {
@@ -146,55 +149,40 @@ final class EventDelivery {
     }
 
     private Result run(StoredMessage event, EventCall call, int losses) {
-        if (interrupted.getAsBoolean() || !services.permit().getAsBoolean()) {
+        RunningMethods.Call running = services.permit().getAsBoolean() ? methods.enter() : null;
+        if (running == null) {
             return Result.UNCHANGED; // another node may have the listener
         }
-        Throwable failure = call.run();
-        Thread.interrupted();
+        Throwable failure;
+        try {
+            failure = call.run(running);
+        } finally {
+            methods.leave(running);
+        }
         if (call.stage() == EventCall.Stage.COMMITTED) {
             return Result.NO_LONGER_DUE;
         }
         if (call.stage() == EventCall.Stage.WITHOUT_TRANSACTION && failure == null) {
             return Result.FINISHED;
         }
-        if (interrupted.getAsBoolean() || parts.host().outage() != null) {
+        if (running.interruption() == RunningMethods.Interruption.STOP) {
+            LOG.warn(
+                    "{} was interrupted by a stop, so its event {} is going to run again", parts.subject(), event.id());
             return Result.UNCHANGED;
         }
+        return parts.host().outage() != null ? Result.UNCHANGED : failed(event, call.failed(failure), losses);
+    }
+
+    private Result failed(StoredMessage event, FailedAttempt attempt, int losses) {
+        Throwable failure = attempt.failure();
         try {
-            return note(
-                    event,
-                    failure == null
-                            ? MessageFailure.refusal(event, "its method has asked for a rollback")
-                            : judge(event, call, failure, losses),
-                    true);
+            if (failure != null && attempt.end() == TurnRules.End.CRASH) {
+                parts.host().workFailed(parts.name(), parts.subject() + " has failed", failure);
+            }
+            return note(event, attempt.next(rulesFor(event), losses), true);
         } finally {
             Optional.ofNullable(FatalError.of(failure)).ifPresent(services.fatal());
         }
-    }
-
-    private MessageFailure judge(StoredMessage event, EventCall call, Throwable failure, int losses) {
-        RetryRules rules = rulesFor(event);
-        String cause = call.explain(failure);
-        boolean listed =
-                ChildClass.PLAIN.isAnswer(failure, DENIALS, services.calls().answers());
-        if (FatalError.of(failure) != null) {
-            return rules.failedFatally(losses, cause);
-        } else if (call.stage() == EventCall.Stage.NOT_BEGUN) {
-            return rules.notBegun(cause);
-        } else if (failure instanceof BrokenTransactionException) {
-            return rules.deadLetter(cause);
-        } else if (failure instanceof RetryLaterException later) {
-            return rules.retryLater(cause, later.retryAfter().orElse(null));
-        } else if (call.stage() == EventCall.Stage.IN_DOUBT || (!listed && call.isTransient(failure))) {
-            return rules.failedTransiently(cause, call.stage() == EventCall.Stage.NOT_COMMITTED);
-        } else if (listed
-                || !(failure instanceof RuntimeException
-                        || failure instanceof Error
-                        || failure instanceof InterruptedException)) {
-            return MessageFailure.refusal(event, cause);
-        }
-        parts.host().eventCrashed(parts.name(), failure);
-        return rules.crashed(cause);
     }
 
     /** Listeners have no earlier behaviour to keep. */
@@ -208,8 +196,7 @@ final class EventDelivery {
             return Result.NO_LONGER_DUE;
         }
         if (reports) {
-            parts.host()
-                    .messageFailed(MessageContent.describeEvent(event, failure, services.codec(), parts.listener()));
+            parts.host().eventFailed(MessageContent.describeEvent(event, failure, services.codec(), parts.listener()));
         }
         return failure.dueAt(now) == 0 ? Result.DUE_AGAIN : Result.NO_LONGER_DUE;
     }

@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.internal.events;
 
+import io.github.distributedsupervisor.internal.child.QueueOwner;
 import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,13 +15,14 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Reads the events of one listener in batches, runs them within its limits, and deletes the finished ones together. Each change ends
  * in {@link #advance}, which begins what can begin. Any thread.
  */
-final class EventQueue {
+final class EventQueue implements QueueOwner.Attempts {
 
     private static final Logger LOG = LogText.logger(EventQueue.class);
 
@@ -39,7 +42,15 @@ final class EventQueue {
     /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
     private static final long AFTER_FAILOVER = 3_000 * MILLI;
 
+    /** While a move waits, methods that are younger than this may end without being followed by others. */
+    private static final long SHORT_METHOD = 2_000 * MILLI;
+
     private final ListenerParts parts;
+    private final RunningMethods methods;
+
+    /** Null when the application has chosen the concurrency. */
+    private final @Nullable ListenerSlots slots;
+
     private final EventRows rows;
     private final EventDelivery delivery;
     private final LimitedWarnings warnings;
@@ -48,7 +59,6 @@ final class EventQueue {
     // guarded by this object; times are in nanoseconds
     private final ReadyEvents ready;
     private final List<StoredMessage> finished = new ArrayList<>();
-    private final Set<Thread> threads = new HashSet<>();
 
     /** The events that a read must leave out. An id goes only when the change of its row has committed. */
     private final Set<Long> known = new HashSet<>();
@@ -61,12 +71,19 @@ final class EventQueue {
     private final Step deletions;
     private long failedOverAt;
     private boolean mayHaveMore;
-    private volatile Stage stage = Stage.OPEN;
+    private Stage stage = Stage.OPEN;
+
+    /** The slot for the next attempt; null until one is needed. */
+    private ListenerSlots.@Nullable Slot nextSlot;
+
+    /** Begins the move that waits for the attempts; null when none waits. */
+    private @Nullable Runnable move;
 
     private enum Stage {
         OPEN,
+        /** No attempt runs, and a move is about to stop the listener. */
+        HELD,
         FINISHING,
-        INTERRUPTED,
         OVER
     }
 
@@ -87,7 +104,11 @@ final class EventQueue {
         }
 
         boolean mayBegin() {
-            long early = notBefore - parts.time().nanos();
+            return mayBeginAfter(0);
+        }
+
+        boolean mayBeginAfter(long nanos) {
+            long early = Math.max(nanos, notBefore - parts.time().nanos());
             if (underWay < most && early > 0 && !alarmIsSet) {
                 alarmIsSet = true;
                 after(early, () -> alarmIsSet = false);
@@ -124,7 +145,11 @@ final class EventQueue {
         this.ready = new ReadyEvents(parts.type().concurrency());
         this.rows = parts.table().events();
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
-        this.delivery = new EventDelivery(parts, reception, () -> stage == Stage.INTERRUPTED);
+        this.methods = new RunningMethods(parts);
+        this.slots = parts.type().sharesSlots()
+                ? reception.listenerSlots(parts.transactions().pool())
+                : null;
+        this.delivery = new EventDelivery(parts, reception, methods);
         this.batch = BATCH + parts.type().concurrency();
         this.failedOverAt = reception.failedOverAt();
         this.reads = new Step(1, failedOverAt > 0 ? AFTER_FAILOVER : 0);
@@ -155,7 +180,11 @@ final class EventQueue {
 
     private void advance() {
         ready.removeOlder(parts.time().nanos() - FRESH).forEach(this::readAgain);
-        while (stage == Stage.OPEN && ready.hasNext() && runs.mayBegin()) {
+        if (stage == Stage.OPEN && move != null && runs.underWay == 0) {
+            stage = Stage.HELD;
+            move.run();
+        }
+        while (mayRun() && hasSlot()) {
             begin(ready.next());
         }
         // while nothing can be deleted, each further run might have to be repeated
@@ -173,6 +202,37 @@ final class EventQueue {
             List<StoredMessage> events = List.copyOf(finished);
             deletions.begin(() -> delete(events));
         }
+        // events that have waited long for their slot are read again, and keep it
+        if (nextSlot != null && (stage != Stage.OPEN || (nextSlot.isGranted() && reads.underWay == 0 && !mayRun()))) {
+            takeSlot().run();
+        }
+    }
+
+    private boolean mayRun() {
+        return stage == Stage.OPEN && ready.hasNext() && runs.mayBeginAfter(pauseForMove());
+    }
+
+    private long pauseForMove() {
+        if (move == null) {
+            return 0;
+        }
+        return methods.oldest()
+                .map(call -> call.beganNanos + SHORT_METHOD - parts.time().nanos())
+                .orElse(SHORT_METHOD);
+    }
+
+    private boolean hasSlot() {
+        if (slots != null && nextSlot == null) {
+            nextSlot = slots.request(parts.name(), () -> change(() -> {}));
+        }
+        return nextSlot == null || nextSlot.isGranted();
+    }
+
+    /** Returns what frees the slot. */
+    private Runnable takeSlot() {
+        ListenerSlots.Slot slot = nextSlot;
+        nextSlot = null;
+        return slot == null ? () -> {} : slot::release;
     }
 
     private Runnable read(Set<Long> except, boolean withRetries) {
@@ -206,8 +266,10 @@ final class EventQueue {
     private void begin(StoredMessage event) {
         boolean suspected = suspects.remove(event.id());
         runs.pause(parts.type().interval().toNanos());
+        Runnable freeSlot = takeSlot();
         runs.begin(() -> {
             EventDelivery.Result result = attempt(event, suspected);
+            freeSlot.run();
             return () -> ended(event, result);
         });
     }
@@ -228,24 +290,47 @@ final class EventQueue {
     }
 
     private EventDelivery.Result attempt(StoredMessage event, boolean suspected) {
-        synchronized (this) {
-            threads.add(Thread.currentThread());
-        }
         try {
             return delivery.attempt(event, suspected);
         } catch (Throwable e) {
             warn(e);
             return EventDelivery.Result.UNCHANGED;
-        } finally {
-            synchronized (this) {
-                threads.remove(Thread.currentThread());
-            }
-            Thread.interrupted();
         }
     }
 
     private void warn(Throwable failure) {
-        warnings.warn("child '" + parts.name() + "' cannot read or change its events: " + LogText.explain(failure));
+        warnings.warn(parts.subject() + " cannot read or change its events: " + LogText.explain(failure));
+    }
+
+    @Override
+    public synchronized boolean any() {
+        return runs.underWay > 0;
+    }
+
+    @Override
+    public int oldest() {
+        return methods.oldest().map(call -> call.number).orElse(0);
+    }
+
+    @Override
+    public StackTraceElement[] stackOfOldest() {
+        return methods.oldest().map(call -> call.thread.getStackTrace()).orElse(new StackTraceElement[0]);
+    }
+
+    @Override
+    public Runnable holdWhenIdle(Runnable action) {
+        change(() -> move = action);
+        return () -> change(() -> {
+            if (action.equals(move)) {
+                move = null;
+                stage = stage == Stage.HELD ? Stage.OPEN : stage;
+            }
+        });
+    }
+
+    @Override
+    public void interrupt() {
+        methods.interruptAll();
     }
 
     /** Returns when no method runs, because only then may another node take the listener. Passes an interruption on to them. */
@@ -261,15 +346,17 @@ final class EventQueue {
     }
 
     private synchronized List<StoredMessage> awaitMethods(boolean atOnce) {
-        stage = atOnce ? Stage.INTERRUPTED : Stage.FINISHING;
+        change(() -> stage = Stage.FINISHING);
+        methods.close();
+        boolean interrupts = atOnce;
         while (runs.underWay > 0) {
-            if (stage == Stage.INTERRUPTED) {
-                threads.forEach(Thread::interrupt);
+            if (interrupts) {
+                interrupt();
             }
             try {
                 wait(TimeUnit.NANOSECONDS.toMillis(AFTER_FAILURE));
             } catch (InterruptedException e) {
-                stage = Stage.INTERRUPTED;
+                interrupts = true;
             }
         }
         stage = Stage.OVER;

@@ -18,7 +18,7 @@ final class ListenerChild implements Child, QueueOwner {
 
     private final ListenerType type;
     private @Nullable Function<ChildContext, EventQueue> assembly;
-    private @Nullable EventQueue queue;
+    private volatile @Nullable EventQueue queue;
 
     ListenerChild(ListenerType type) {
         this.type = type;
@@ -50,6 +50,11 @@ final class ListenerChild implements Child, QueueOwner {
     @Override
     public void hinted() {
         Objects.requireNonNull(queue).hinted();
+    }
+
+    @Override
+    public @Nullable Attempts attempts() {
+        return queue;
     }
 
     @Override

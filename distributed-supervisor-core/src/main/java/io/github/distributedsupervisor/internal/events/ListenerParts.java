@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.events;
 
 import io.github.distributedsupervisor.internal.child.ProcessOwner;
 import io.github.distributedsupervisor.internal.child.ProcessServices;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -25,6 +26,11 @@ record ListenerParts(
 
     DurableListener listener() {
         return type.listener();
+    }
+
+    /** Names the listener in a message. */
+    String subject() {
+        return CurrentChild.describeListener(name);
     }
 
     Time time() {

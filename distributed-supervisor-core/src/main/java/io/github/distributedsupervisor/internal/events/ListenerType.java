@@ -13,12 +13,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * The type of the one child that owns a listener.
  *
+ * @param sharesSlots whether the bound for all listeners of a node applies, because the concurrency is the default
  * @param interval the least time between the beginnings of two attempts
+ * @param timeout the time after which a call of the method is interrupted; null for none
  */
-public record ListenerType(DurableListener listener, int concurrency, Duration interval)
-        implements DurableListener.Factory {
+public record ListenerType(
+        DurableListener listener,
+        int concurrency,
+        boolean sharesSlots,
+        Duration interval,
+        @Nullable Duration timeout) implements DurableListener.Factory {
 
     private static final Duration IDLE = Duration.ofMinutes(10);
+
+    /** A listener often waits for another system in its transaction, and holds no row of the library meanwhile. */
+    private static final Duration IDLE_TRANSACTION = Duration.ofMinutes(10);
+
+    /** The time after which the database ends an idle transaction, and so frees the locks of a hanging method. */
+    Duration idleLimit() {
+        return timeout == null ? IDLE_TRANSACTION : timeout.plusSeconds(2);
+    }
 
     /**
      * The child sleeps only when the interval is over, and then expires, so that a listener which was removed leaves nothing.

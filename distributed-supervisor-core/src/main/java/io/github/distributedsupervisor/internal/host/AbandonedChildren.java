@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.RunningChild.Stopped;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -32,9 +33,11 @@ final class AbandonedChildren {
         count.increment();
         child.mailbox.giveUpTakenCall("the child ignored its interruption and was abandoned");
         LOG.warn(
-                "child '{}' ignored its interruption and was abandoned. Its thread still runs, but it gets no more"
+                "{} ignored its interruption and was abandoned. Its thread still runs, but it gets no more"
                         + " messages",
-                child.name);
+                child.process().isListener()
+                        ? CurrentChild.describeListener(child.name)
+                        : "child '" + child.name + "'");
         events.abandoned(child);
     }
 

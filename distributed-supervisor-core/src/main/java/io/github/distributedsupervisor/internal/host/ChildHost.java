@@ -353,7 +353,7 @@ public class ChildHost implements ProcessOwner {
         if (end.warning() == InstanceEnd.Warning.NONE) {
             LOG.debug("child '{}' {}", process.name(), end.describe(thrown), thrown);
         } else if (end.warning() == InstanceEnd.Warning.MESSAGE) {
-            failedMessages.crashed(process.name(), end.describe(thrown), thrown);
+            failedMessages.crashed(process.name(), "child '" + process.name() + "' " + end.describe(thrown), thrown);
         } else if (child != null && !child.leaving()) {
             LOG.warn("child '{}' {}", child.name, end.describe(thrown), thrown);
         }
@@ -435,8 +435,18 @@ public class ChildHost implements ProcessOwner {
     }
 
     @Override
-    public void eventCrashed(String name, Throwable thrown) {
-        failedMessages.crashed(name, "has failed in its listener", thrown);
+    public void workFailed(String name, String text, Throwable thrown) {
+        failedMessages.crashed(name, text, thrown);
+    }
+
+    @Override
+    public void warnOnce(Object kind, String text) {
+        failedMessages.warnOnce(kind, text);
+    }
+
+    @Override
+    public void eventFailed(FailedMessage event) {
+        failedMessages.eventFailed(event);
     }
 
     @Override

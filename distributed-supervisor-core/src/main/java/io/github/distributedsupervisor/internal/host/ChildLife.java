@@ -417,7 +417,7 @@ final class ChildLife {
     private CompletableFuture<Stopped> stopProcess(HostedChild child, Departure departure, Stop stop) {
         Kind kind = departure.kind();
         RunningChild process = child.process();
-        if (kind.isOwned() && kind.keepsState() && process.isReentrant()) {
+        if (kind.isOwned() && kind.keepsState() && (process.isReentrant() || process.isListener())) {
             child.mailbox.sealAtStop(departure.target());
         } else {
             child.mailbox.seal(departure.target());

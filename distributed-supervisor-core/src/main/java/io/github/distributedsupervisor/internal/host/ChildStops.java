@@ -201,6 +201,12 @@ public final class ChildStops {
     /** Sets the time of the current drain; null when there is none. Any thread. */
     public void drainsWithin(@Nullable DrainTime drain) {
         departures.drainsWithin(drain);
+        if (drain != null) { // a listener whose move waits would go on beginning events, and use up that time
+            children.view().stream()
+                    .map(HostedChild::process)
+                    .filter(RunningChild::isListener)
+                    .forEach(RunningChild::giveUpStop);
+        }
     }
 
     /** Sets whether children that no other node can take keep running, although this node is drained. Any thread. */

@@ -65,7 +65,8 @@ record CrashRestarts(RestartBackOff backOff, Time time) {
             return counted(record, failure, allMillis);
         }
         int setbacks = 0;
-        long pause = Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis); // callers can cause this as often as they like
+        long pause =
+                end.kind() == InstanceEnd.Kind.ROLLBACK_OF_CALL ? 0 : Math.max(0, SHORTEST_LIFE_MILLIS - ranMillis);
         if (end.kind() == InstanceEnd.Kind.TRANSIENT_FAILURE) {
             // The delay grows while each instance fails at once. It stays short, because callers wait for the child.
             setbacks = ranMillis > SETBACK_MILLIS ? 1 : Math.min(earlier.setbacks() + 1, MOST_SETBACKS);

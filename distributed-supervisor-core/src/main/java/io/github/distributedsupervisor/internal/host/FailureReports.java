@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.GroupedWarnings;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -7,25 +8,41 @@ import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** Tells the log and the listeners of failed durable messages. Any thread. */
+/** Tells the log and the listeners of failed work whose child goes on. Any thread. */
 public final class FailureReports {
 
     /** Ids, addresses and other quoted or numbered details, in which equal failures differ. */
     private static final Pattern DETAILS = Pattern.compile("'[^']*'|(?<=Exception|Error):.*", Pattern.DOTALL);
 
+    /** The first frame alone would be the same for each use of a helper such as {@code Assert.isTrue}. */
+    private static final int FRAMES_OF_PLACE = 2;
+
+    private final Logger log;
+    private final Set<Object> mistakes = ConcurrentHashMap.newKeySet();
     private final GroupedWarnings warnings;
     private final EventDispatcher events;
 
     FailureReports(Logger log, Time time, EventDispatcher events) {
         this.warnings = new GroupedWarnings(log, time);
+        this.log = log;
         this.events = events;
     }
 
     public void failed(FailedMessage message) {
+        failed(message, "message " + message.id() + " to child '" + message.receiver() + "'");
+    }
+
+    void eventFailed(FailedMessage event) {
+        failed(event, "event " + event.id() + " of the " + CurrentChild.describeListener(event.receiver()));
+    }
+
+    private void failed(FailedMessage message, String subject) {
         String next = switch (message.status()) {
             case RETRYING -> "is going to be retried: ";
             case DEAD_LETTER -> "is a dead letter until an operator retries or discards it: ";
@@ -34,8 +51,7 @@ public final class FailureReports {
         String cause = DETAILS.matcher(RetryRules.withoutCount(message.cause())).replaceAll("");
         warnings.warn(
                 List.of(MessageTable.typeOf(message.receiver()), message.method(), message.status(), cause),
-                "message " + message.id() + " to child '" + message.receiver() + "', for " + message.method() + ", "
-                        + next + message.cause(),
+                subject + ", for " + message.method() + ", " + next + message.cause(),
                 null);
         if (message.status() != FailedMessage.Status.RETRYING) {
             events.dispatch(listener -> listener.messageSetAside(message));
@@ -43,13 +59,16 @@ public final class FailureReports {
     }
 
     /** Logs one stack trace for each place that throws. Runs user code. */
-    public void crashed(String receiver, String what, Throwable thrown) {
+    public void crashed(String receiver, String text, Throwable thrown) {
         List<StackTraceElement> place =
-                Stream.of(thrown.getStackTrace()).limit(1).toList();
-        warnings.warn(
-                List.of(MessageTable.typeOf(receiver), thrown.getClass(), place),
-                "child '" + receiver + "' " + what,
-                thrown);
+                Stream.of(thrown.getStackTrace()).limit(FRAMES_OF_PLACE).toList();
+        warnings.warn(List.of(MessageTable.typeOf(receiver), thrown.getClass(), place), text, thrown);
+    }
+
+    void warnOnce(Object kind, String text) {
+        if (mistakes.add(kind)) {
+            log.warn("{}. This is logged only once", text);
+        }
     }
 
     void summarize() {

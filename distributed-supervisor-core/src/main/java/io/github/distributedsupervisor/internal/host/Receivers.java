@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.internal.child.Reception;
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -25,6 +27,9 @@ public final class Receivers {
     /** Null until the first message. */
     private @Nullable Permits places;
 
+    /** Null until the first listener starts. */
+    private @Nullable ListenerSlots slots;
+
     /** When the sweeps will have made room for the children that have woken so far. */
     private long roomAtNanos;
 
@@ -47,6 +52,11 @@ public final class Receivers {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, ahead));
     }
 
+    private synchronized ListenerSlots slotsFor(ConnectionPool pool) {
+        slots = slots == null ? new ListenerSlots(pool, parts.threads().timer(), parts.time()) : slots;
+        return slots;
+    }
+
     synchronized Reception receptionOf(HostedChild child, MessagePolicies policies) {
         Permits shared = places == null ? Permits.ofReceivers(parts.settings(), policies) : places;
         places = shared;
@@ -59,6 +69,11 @@ public final class Receivers {
             @Override
             public Permits.Permit lastChance(Runnable granted) {
                 return lastChances.permit(MessageTable.typeOf(child.name), permit -> granted.run());
+            }
+
+            @Override
+            public ListenerSlots listenerSlots(ConnectionPool pool) {
+                return slotsFor(pool);
             }
 
             @Override

@@ -21,6 +21,7 @@ public final class CurrentChild {
     private @Nullable List<Runnable> outgoing;
 
     private @Nullable ChildContext ofNew;
+    private boolean listener;
 
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
@@ -74,12 +75,12 @@ public final class CurrentChild {
     public static void requireNoTransaction(String receiver, boolean waits) {
         CurrentChild current = CURRENT.get();
         if (current.transaction == InTransaction.OPEN) {
-            throw new IllegalStateException("child '" + current.name + "' must not send anything to child '" + receiver
+            throw new IllegalStateException(describe(current.name) + " must not send anything to child '" + receiver
                     + "' from its transaction, because a rollback could not take that back. Send a durable"
-                    + " message, with context.supervisor().messages()");
+                    + " message, with " + (current.listener ? "supervisor" : "context.supervisor()") + ".messages()");
         }
         if (current.transaction == InTransaction.ENDED && waits) {
-            throw new IllegalStateException("child '" + current.name + "' must not wait for child '" + receiver
+            throw new IllegalStateException(describe(current.name) + " must not wait for child '" + receiver
                     + "' in a listener of its transaction, which still holds its connection. Use a cast or callAsync");
         }
     }
@@ -105,7 +106,28 @@ public final class CurrentChild {
         return current;
     }
 
+    /** Like {@link #enter}, for the child of a durable listener. */
+    public static CurrentChild enterListener(String child) {
+        CurrentChild current = enter(child, List.of());
+        current.listener = true;
+        return current;
+    }
+
+    public static boolean isListener() {
+        return CURRENT.get().listener;
+    }
+
+    /** Names the child that this thread runs, in the words of the application. */
+    public static String describe(String child) {
+        return isListener() ? describeListener(child) : "child '" + child + "'";
+    }
+
+    public static String describeListener(String child) {
+        return "durable listener '" + child.substring(0, child.indexOf(':')) + "'";
+    }
+
     public void leave() {
+        listener = false;
         ofNew = null;
         name = "";
         callers = List.of();

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.io.Serial;
 
 /** The application has ended the transaction of a turn by itself. A part of its SQL may have committed, so a retry is not safe. */
@@ -17,6 +18,6 @@ public final class BrokenTransactionException extends IllegalStateException {
     }
 
     public BrokenTransactionException(String child, String cause) {
-        super("child '" + child + "' has saved nothing, because " + cause);
+        super(CurrentChild.describe(child) + " has saved nothing, because " + cause);
     }
 }

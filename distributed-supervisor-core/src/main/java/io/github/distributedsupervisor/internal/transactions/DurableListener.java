@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.transactions;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ public interface DurableListener {
         void publish(String listener, Method method, Object event);
     }
 
-    /** Takes the place of a child where {@link Transactions} asks for one. */
-    record Target(Object bean) implements Child {}
+    /**
+     * Takes the place of a child where {@link Transactions} asks for one.
+     *
+     * @param idleLimit for how long a transaction without a timeout may be idle
+     */
+    record Target(Object bean, Duration idleLimit) implements Child {}
 }

@@ -17,7 +17,10 @@ public record MessagePolicy(
 
     private static final Duration YEAR = Duration.ofDays(366);
 
-    /** The defaults of the starter. */
+    /** The default from {@code v0.6} on. With the usual delays, these attempts take more than a day. */
+    public static final int ATTEMPTS_FOR_A_DAY = 400;
+
+    /** The defaults of the starter up to {@code v0.5}. */
     public static final MessagePolicy USUAL =
             new MessagePolicy(32, 10, Duration.ofSeconds(1), Duration.ofMinutes(5), Duration.ofDays(7));
 

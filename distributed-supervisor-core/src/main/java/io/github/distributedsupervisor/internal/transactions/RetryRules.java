@@ -60,11 +60,11 @@ public record RetryRules(StoredMessage message, MessagePolicy policy, Defaults d
     /**
      * It has met a conflict or a time limit although the database answers.
      *
-     * @param leftNothing whether all that its method has done is certainly rolled back
+     * @param cheap whether the attempt was so harmless that the first few are retried at once, and are not counted
      */
-    public MessageFailure failedTransiently(String cause, boolean leftNothing) {
+    public MessageFailure failedTransiently(String cause, boolean cheap) {
         Streak streak = streak();
-        int counted = streak.failures() - (leftNothing ? RETRIED_AT_ONCE : 0);
+        int counted = streak.failures() - (cheap ? RETRIED_AT_ONCE : 0);
         return counted > 0 && defaults.includes(Defaults.V0_5)
                 ? attempt(delayAfter(counted), streak.before(cause))
                 : free(delayAfter(counted), streak.before(cause));

@@ -50,6 +50,11 @@ public interface Transaction {
         return false;
     }
 
+    /** Whether a failure comes from a time limit of this transaction or of one of its statements. */
+    default boolean hasTimedOut(Throwable failure) {
+        return false;
+    }
+
     /** What may have caused a failure, as a sentence that follows its text. Empty if nothing is known. */
     default String explain(Throwable failure) {
         return "";

@@ -48,6 +48,11 @@ public interface Transactions {
             return scope.around(withAdvice);
         }
 
+        /** Whether the rollback rules of the method let this exception commit. */
+        default boolean commitsDespite(Throwable failure) {
+            return false;
+        }
+
         /** Whether advice is known to change or check the result after the commit. Set when that is seen. */
         default AtomicBoolean changesResultLater() {
             return new AtomicBoolean();
@@ -64,6 +69,15 @@ public interface Transactions {
     /** Null when the method runs without a transaction. */
     @Nullable
     Boundary boundaryOf(Child child, Class<?> type, Method method);
+
+    /** Whether a method has a read-only transaction, which is not that of its turn. */
+    default boolean isReadOnly(Class<?> type, Method method) {
+        return false;
+    }
+
+    default ConnectionPool pool() {
+        return ConnectionPool.UNKNOWN;
+    }
 
     Cause causeOf(Throwable failure);
 

@@ -26,11 +26,13 @@ class TurnRulesPageTest {
     private record Row(String end, String place, String saved, String caller, String retried, String instance) {
 
         boolean fits(ChildKind child, WorkKind work, End given) {
-            return end.equals(textOf(given)) && (place.isEmpty() || isFor(child) || names(place, work));
+            return end.equals(textOf(given))
+                    && Stream.of(place.split(": ", -1)).allMatch(each -> isFor(each, child) || names(each, work));
         }
 
-        private boolean isFor(ChildKind child) {
+        private static boolean isFor(String place, ChildKind child) {
             return switch (place) {
+                case "" -> true;
                 case "plain child" -> child == ChildKind.PLAIN;
                 case "transactional child" -> child.isTransactional();
                 case "`@SupervisedEntity`" -> child.isEntity();
@@ -77,6 +79,7 @@ class TurnRulesPageTest {
     private static boolean canHappen(ChildKind child, WorkKind work, End end) {
         return (work != WorkKind.MESSAGE || child.isTransactional())
                 && (work != WorkKind.ONCE_CALL || child != ChildKind.PLAIN)
+                && (end != End.SEPARATE_SQL || child.isEntity())
                 && (end != End.INTERRUPTION || work == WorkKind.ONCE_CALL || work == WorkKind.RUN);
     }
 
@@ -86,7 +89,8 @@ class TurnRulesPageTest {
                 .filter(each -> each.fits(child, work, end))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no row for " + turn));
-        Outcome outcome = TurnRules.decide(child, work, end);
+        Outcome outcome =
+                child.isEntity() ? TurnRules.decideContained(child, work, end) : TurnRules.decide(child, work, end);
 
         assertThat(row.saved())
                 .as(turn)
@@ -108,10 +112,10 @@ class TurnRulesPageTest {
             case RESULT -> "a result";
             case BUSINESS_EXCEPTION -> "a business exception";
             case COMMITTING_EXCEPTION -> "a business exception that Spring commits";
-            case SEPARATE_SQL -> "SQL of a `@SupervisedEntity` without `@Transactional`";
+            case SEPARATE_SQL -> "SQL without `@Transactional`, or a change in a `readOnly` method";
             case ROLLBACK -> "a rollback";
             case RETRY_LATER -> "`RetryLaterException`";
-            case CRASH -> "a crash";
+            case CRASH -> "an unexpected exception";
             case FATAL_ERROR -> "a fatal error of the JVM";
             case ABNORMAL_STOP -> "`stopAbnormally` in a durable child";
             case ABNORMAL_STOP_WITH_ANSWER -> "`stopAbnormally` and a business exception";
@@ -136,6 +140,7 @@ class TurnRulesPageTest {
     private static String textOf(Caller caller) {
         return switch (caller) {
             case OUTCOME -> "the outcome";
+            case EXCEPTION -> "the exception";
             case CRASH -> "the crash";
             case RETRY_LATER -> "`RetryLaterException`";
             case UNKNOWN -> "`OutcomeUnknownException`";

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.settings.ClusterType;
 import io.github.distributedsupervisor.boot.internal.settings.PropertyNames;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.group.FailoverTime;
+import io.github.distributedsupervisor.internal.transactions.MessagePolicy;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +25,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * What {@code defaults: v0.4} or later and {@code cluster.type: database} imply together, for each property that the application
+ * What {@code defaults: v0.4} or later and {@code cluster.type: database} imply, for each property that the application
  * leaves out or empty. {@link DatabaseMode} has the last word on those that depend on the database.
  */
 final class ImpliedSettings {
@@ -41,16 +42,23 @@ final class ImpliedSettings {
 
     /** Called when the configuration classes have added their sources, and before the properties are bound. */
     static void addTo(Environment environment) {
-        if (!apply(environment) || !(environment instanceof ConfigurableEnvironment configurable)) {
+        if (!hasDefaults(environment, Defaults.V0_4)
+                || !(environment instanceof ConfigurableEnvironment configurable)) {
             return;
         }
-        configurable.getPropertySources().remove(SOURCE); // a parent context may have passed its own on
         Map<String, Object> implied = new LinkedHashMap<>();
-        implied.put(PREFIX + STORE, "jdbc");
-        implied.put(PREFIX + SCHEMA, "embedded");
-        implied.put(PREFIX + NAME, HazelcastConfigs.defaultName(environment.getProperty("spring.application.name")));
-        implied.put(PREFIX + RECORDS, "database");
-        implied.put(PREFIX + "call-timeout", callTimeout(environment).toMillis() + "ms");
+        configurable.getPropertySources().remove(SOURCE); // a parent context may have passed its own on
+        if (hasDefaults(environment, Defaults.V0_6)) {
+            implied.put(PREFIX + "messages.max-attempts", MessagePolicy.ATTEMPTS_FOR_A_DAY);
+        }
+        if (apply(environment)) {
+            implied.put(PREFIX + STORE, "jdbc");
+            implied.put(PREFIX + SCHEMA, "embedded");
+            implied.put(
+                    PREFIX + NAME, HazelcastConfigs.defaultName(environment.getProperty("spring.application.name")));
+            implied.put(PREFIX + RECORDS, "database");
+            implied.put(PREFIX + "call-timeout", callTimeout(environment).toMillis() + "ms");
+        }
         implied.keySet().removeIf(name -> !textOf(environment, name).isEmpty());
         // first, because an empty value would hide it otherwise
         configurable.getPropertySources().addFirst(new MapPropertySource(SOURCE, implied));

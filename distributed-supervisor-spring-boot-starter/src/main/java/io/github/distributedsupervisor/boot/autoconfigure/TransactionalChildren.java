@@ -25,6 +25,9 @@ import org.springframework.util.function.SingletonSupplier;
 /** Refuses at the start what is declared transactional but could not be atomic, and fast failover without rows. */
 final class TransactionalChildren {
 
+    private static final String NEEDS_ROW = ", so its row in the application's database must own it.";
+    private static final String IS_TRANSACTIONAL = " is transactional" + NEEDS_ROW;
+
     private TransactionalChildren() {}
 
     static void check(ConfigurableListableBeanFactory beanFactory, SupervisorProperties properties) {
@@ -39,36 +42,39 @@ final class TransactionalChildren {
         if (ofTest == null || !ofTest.ownChildren()) {
             for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
                 if (ChildClass.of(entry.childClass()).fastFailover()) {
-                    requireRows(entry.childClass().getName() + " has fastFailover", properties, beanFactory);
+                    requireRows(
+                            entry.childClass().getName() + " has fastFailover" + NEEDS_ROW, properties, beanFactory);
                 }
             }
-            check(beanFactory, who -> {
-                requireRows(who + " is transactional", properties, beanFactory);
+            check(beanFactory, need -> {
+                requireRows(need, properties, beanFactory);
                 return beanFactory.getBean(TransactionalMethods.class);
             });
         } else if (beanFactory.getBeanNamesForType(DataSource.class).length > 0) { // otherwise there is no SQL
             Supplier<TransactionalMethods> methods = SingletonSupplier.of(() -> withoutTable(beanFactory, properties));
-            check(beanFactory, who -> methods.get());
+            check(beanFactory, need -> methods.get());
             ofTest.commitWith(() -> new SpringTransactions(methods.get(), TurnStatements.WITHOUT_ROW, null));
         }
     }
 
-    /** @param methods gets the name of what is transactional */
+    /** @param methods gets a sentence that says who needs the database */
     private static void check(
             ConfigurableListableBeanFactory beanFactory, Function<String, TransactionalMethods> methods) {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
             if (ChildClass.of(entry.childClass()).transactional()) {
-                methods.apply(entry.childClass().getName()).checkChild(entry.childClass());
+                methods.apply(entry.childClass().getName() + IS_TRANSACTIONAL).checkChild(entry.childClass());
             }
         }
         beanFactory
                 .getBeanProvider(OncePerClusterBeans.class)
-                .ifAvailable(once -> once.forEachTransactional((type, method) ->
-                        methods.apply(type.getName() + "." + method.getName()).checkJob(type, method)));
+                .ifAvailable(once -> once.forEachTransactional(
+                        (type, method) -> methods.apply(type.getName() + "." + method.getName() + IS_TRANSACTIONAL)
+                                .checkJob(type, method)));
         beanFactory.getBeanProvider(DurableListeners.class).stream()
                 .flatMap(listeners -> listeners.all().stream())
                 .forEach(listener -> {
-                    methods.apply("The child of the durable listener " + listener)
+                    methods.apply("The durable listener " + listener
+                                    + " keeps its events in the application's database.")
                             .checkListener(listener.beanClass(), listener.method());
                     listener.bean(); // its proxy must not change while it is used
                 });
@@ -85,8 +91,7 @@ final class TransactionalChildren {
     }
 
     private static void requireRows(
-            String reason, SupervisorProperties properties, ConfigurableListableBeanFactory beanFactory) {
-        String need = reason + ", so its row in the application's database must own it.";
+            String need, SupervisorProperties properties, ConfigurableListableBeanFactory beanFactory) {
         if (properties.cluster().type() != ClusterType.DATABASE) {
             throw new InvalidSupervisorSetupException(
                     need,

@@ -1,7 +1,10 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
+import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,11 +42,18 @@ final class JobRun {
     void execute(JobScheduler scheduler, Runnable method) {
         here(() -> scheduler.execute(this, () -> callAndKeepFailure(method)));
         Throwable thrown = failure;
+        if (FatalError.of(thrown) == null) {
+            requireFinished();
+        }
         if (thrown != null) {
-            if (interrupted) {
-                owner.interrupt(); // the method may have cleared the flag and thrown any exception
-            }
             ReflectionUtils.rethrowRuntimeException(thrown);
+        }
+    }
+
+    /** Fails an interrupted run, whose method may have cleared the flag, and returned or thrown any exception. */
+    void requireFinished() {
+        if (interrupted) {
+            throw new UndeclaredThrowableException(new WorkInterruptedException());
         }
     }
 

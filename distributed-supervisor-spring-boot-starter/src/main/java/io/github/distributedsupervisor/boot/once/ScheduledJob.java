@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +121,9 @@ class ScheduledJob implements Child, Stateful<String> {
             putOff = true;
         } catch (RuntimeException e) {
             if (Thread.interrupted() || NestedExceptionUtils.getMostSpecificCause(e) instanceof InterruptedException) {
-                throw new InterruptedException(e.getMessage());
+                throw e.getCause() instanceof WorkInterruptedException byStop
+                        ? byStop
+                        : new InterruptedException(e.getMessage());
             }
             // the report of the run names the method's own exception
             throw e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception checked ? checked : e;

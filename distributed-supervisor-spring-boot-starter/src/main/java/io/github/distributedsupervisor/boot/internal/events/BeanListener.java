@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.events.ListenerType;
+import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -28,6 +29,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
@@ -39,6 +41,7 @@ public record BeanListener(
 
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,8}) */ *([1-9]\\d{0,3})?(ms|s|m|h|d)");
     private static final int MOST_AT_ONCE = 1_000;
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(7);
     private static final List<Class<?>> NO_VALUES = List.of(
             AutoCloseable.class,
             Thread.class,
@@ -117,12 +120,37 @@ public record BeanListener(
         if (concurrency < 1 || concurrency > MOST_AT_ONCE) {
             throw refusal("has the concurrency " + concurrency, "Choose one from 1 to " + MOST_AT_ONCE + ".");
         }
+        boolean isDefault =
+                own.map(SupervisorProperties.MessageType::concurrency).isEmpty()
+                        && MergedAnnotation.from(annotation).hasDefaultValue("concurrency");
         return new ListenerType(
                 this,
                 concurrency,
+                isDefault,
                 intervalOf(own.map(SupervisorProperties.MessageType::rate)
                         .orElse(annotation.rate())
-                        .strip()));
+                        .strip()),
+                timeoutOf(own.map(SupervisorProperties.MessageType::timeout).orElse(annotation.timeout())));
+    }
+
+    private @Nullable Duration timeoutOf(String text) {
+        try {
+            Duration timeout = Durations.parse("timeout", text).orElse(null);
+            boolean inRange = timeout == null || (timeout.compareTo(MAX_TIMEOUT) <= 0 && timeout.toMillis() > 0);
+            if (!inRange || text.contains("${")) {
+                throw invalidTimeout(text);
+            }
+            return timeout;
+        } catch (IllegalArgumentException e) {
+            throw invalidTimeout(text);
+        }
+    }
+
+    private InvalidSupervisorSetupException invalidTimeout(String text) {
+        return refusal(
+                "has the invalid timeout '" + text + "'",
+                "Write a time from 1ms to 7d with its unit, such as 30s. Instead of a placeholder, use"
+                        + " distributed-supervisor.messages.types." + annotation.value() + ".timeout.");
     }
 
     private Duration intervalOf(String rate) {

@@ -128,11 +128,11 @@ public final class DurableListeners implements EventListenerFactory, Ordered {
                 builder.messagePackage(eventPackage);
             }
         }
-        unused.values().removeIf(each -> each.rate() == null);
-        unused.keySet()
-                .forEach(key -> LOGGER.warn(
-                        "distributed-supervisor.messages.types.{}.rate has no effect, because no durable listener has that name.",
-                        key));
+        unused.values().removeIf(each -> each.rate() == null && each.timeout() == null);
+        unused.forEach((key, own) -> LOGGER.warn(
+                "distributed-supervisor.messages.types.{}.{} has no effect, because no durable listener has that name.",
+                key,
+                own.rate() != null ? "rate" : "timeout"));
     }
 
     public void publishTo(DistributedSupervisor first) {

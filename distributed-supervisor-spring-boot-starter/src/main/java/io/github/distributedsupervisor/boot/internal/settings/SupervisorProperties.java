@@ -189,7 +189,8 @@ public record SupervisorProperties(
     /**
      * Delivery of durable messages.
      *
-     * @param maxAttempts Number of failed attempts after which a message is a dead letter.
+     * @param maxAttempts Number of failed attempts after which a message is a dead letter. With the defaults v0.6, it
+     *     is 400, which take more than a day with the default delays.
      * @param initialDelay Delay before the second attempt. It doubles with each further one.
      * @param maxDelay Longest delay between two attempts.
      * @param retryLaterLimit From the defaults v0.5 on, time for which a message that throws RetryLaterException is retried
@@ -236,6 +237,7 @@ public record SupervisorProperties(
      *
      * @param concurrency Replaces messages.concurrency. For a durable listener, it replaces the value of its annotation, and holds for the whole cluster.
      * @param rate Replaces the rate in the annotation of a durable listener, such as 50/s. Children have none.
+     * @param timeout Replaces the timeout in the annotation of a durable listener, such as 30s. Children have none.
      * @param maxAttempts Replaces messages.max-attempts.
      * @param initialDelay Replaces messages.initial-delay.
      * @param maxDelay Replaces messages.max-delay.
@@ -244,6 +246,7 @@ public record SupervisorProperties(
     public record MessageType(
             @Nullable Integer concurrency,
             @Nullable String rate,
+            @Nullable String timeout,
             @Nullable Integer maxAttempts,
             @Nullable Duration initialDelay,
             @Nullable Duration maxDelay,

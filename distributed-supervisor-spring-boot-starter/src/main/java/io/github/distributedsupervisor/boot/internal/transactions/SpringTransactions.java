@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -49,9 +50,17 @@ public record SpringTransactions(
                 child instanceof TransactionalJob job && method.getName().equals("onSchedule")
                         ? methods.find(job.beanClass(), job.method())
                         : methods.find(type, method);
-        return found == null
-                ? null
-                : new OfMethod(found, boundaryOf(found.definition(), child instanceof TransactionalJob, rows));
+        return found == null ? null : new OfMethod(found, boundaryOf(found.definition(), child, rows));
+    }
+
+    @Override
+    public boolean isReadOnly(Class<?> type, Method method) {
+        return methods.isReadOnly(type, method);
+    }
+
+    @Override
+    public ConnectionPool pool() {
+        return methods.pool();
     }
 
     @Override
@@ -66,10 +75,11 @@ public record SpringTransactions(
 
     @Override
     public Boundary afterMethod() {
-        return boundaryOf(methods.afterMethod(), false, rows.withoutMethod());
+        return boundaryOf(methods.afterMethod(), null, rows.withoutMethod());
     }
 
-    private Boundary boundaryOf(TransactionalMethods.Definition found, boolean ofJob, TurnStatements statements) {
+    private Boundary boundaryOf(
+            TransactionalMethods.Definition found, @Nullable Child owner, TurnStatements statements) {
         return new Boundary() {
             @Override
             public Permits permits() {
@@ -80,7 +90,7 @@ public record SpringTransactions(
             public Transaction begin(String name) {
                 long began = System.nanoTime();
                 try {
-                    return TurnTransaction.begin(name, found, ofJob, statements, methods.outside());
+                    return TurnTransaction.begin(name, found, owner, statements, methods.outside());
                 } finally {
                     found.manager().noteWait(name, Duration.ofNanos(System.nanoTime() - began));
                 }
@@ -108,6 +118,11 @@ public record SpringTransactions(
             return child instanceof TransactionalJob job
                     ? TurnInterceptor.runJob(job, found, withAdvice, scope)
                     : TurnInterceptor.callChild(child, found, withAdvice, scope);
+        }
+
+        @Override
+        public boolean commitsDespite(Throwable failure) {
+            return !found.definition().attribute().rollbackOn(failure);
         }
 
         @Override
@@ -177,8 +192,11 @@ public record SpringTransactions(
     }
 
     private static boolean isContention(Throwable failure) {
-        return isConflict(failure)
-                || failure instanceof QueryTimeoutException
+        return isConflict(failure) || isTimeout(failure);
+    }
+
+    static boolean isTimeout(Throwable failure) {
+        return failure instanceof QueryTimeoutException
                 || failure instanceof TransactionTimedOutException
                 || isTimeoutOfHibernate(failure)
                 || (failure instanceof SQLException sql && TurnFailures.isCancelled(sql));

@@ -5,12 +5,15 @@ import io.github.distributedsupervisor.boot.internal.store.Borrower;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,9 +42,6 @@ public final class TransactionManagers {
     private static final String HANDLING_MODE = "hibernate.connection.handling_mode";
     private static final Duration LONG_WAIT = Duration.ofSeconds(2);
 
-    /** The size of HikariCP's pool by default. */
-    private static final int USUAL_POOL = 10;
-
     private final ConfigurableListableBeanFactory beanFactory;
     private final DataSource ofStore;
     private final Set<DataSource> withTables = ConcurrentHashMap.newKeySet();
@@ -65,10 +65,10 @@ public final class TransactionManagers {
         void noteWait(String child, Duration waited) {
             if (waited.compareTo(LONG_WAIT) > 0 && !warned.getAndSet(true)) {
                 LOGGER.warn(
-                        "Child '{}' has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
+                        "{} has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
                                 + " requests that call a child while they hold a connection. Call children outside transactions,"
                                 + " and set spring.jpa.open-in-view=false. This is logged only once.",
-                        child,
+                        StringUtils.capitalize(CurrentChild.describe(child)),
                         waited.toMillis());
             }
         }
@@ -109,7 +109,8 @@ public final class TransactionManagers {
     }
 
     private Permits permitsOf(DataSource dataSource) {
-        return permits.computeIfAbsent(dataSource, any -> Permits.ofConnections(sizeOf(dataSource)));
+        return permits.computeIfAbsent(
+                dataSource, any -> Permits.ofConnections(poolOf(dataSource).size()));
     }
 
     private synchronized Manager checked(String who, TransactionManager found) {
@@ -118,7 +119,7 @@ public final class TransactionManagers {
                 || manager.getTransactionSynchronization() == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
                 || dataSource == null) {
             throw new InvalidSupervisorSetupException(
-                    who + " must commit together with its child, but its transaction manager, a "
+                    who + " must commit together with the supervisor's tables, but its transaction manager, a "
                             + found.getClass().getName() + ", does not share its JDBC connection.",
                     "Use the JdbcTransactionManager or the JpaTransactionManager of the database that has the table '"
                             + table + "'.");
@@ -183,7 +184,7 @@ public final class TransactionManagers {
                         .toUpperCase(Locale.ROOT)
                         .contains("RELEASE")) {
             throw new InvalidSupervisorSetupException(
-                    who + " must commit together with its child, but " + HANDLING_MODE
+                    who + " must commit together with the supervisor's tables, but " + HANDLING_MODE
                             + " lets Hibernate give the connection" + " back before that commit is confirmed.",
                     "Remove that property. With spring.jpa.open-in-view=false, a connection is held only for a transaction anyway.");
         }
@@ -207,19 +208,26 @@ public final class TransactionManagers {
         if (!mayHaveTables(dataSource)) {
             throw new InvalidSupervisorSetupException(
                     who
-                            + " must commit together with its child, but its transaction manager has another DataSource than the"
+                            + " must commit together with the supervisor's tables, but its transaction manager has another DataSource than the"
                             + " table '" + table + "' of the supervisor, which leads to another database.",
                     "Keep the supervisor's tables in the database of that transaction manager, or remove transactional = true.");
         }
     }
 
-    private int sizeOf(DataSource dataSource) {
+    /** The pool that requests use. The store may have another one. */
+    ConnectionPool pool() {
+        return poolOf(beanFactory.getBeanProvider(DataSource.class).getIfUnique(() -> ofStore));
+    }
+
+    private ConnectionPool poolOf(DataSource dataSource) {
         DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(beanFactory
                         .getBeanProvider(DataSourcePoolMetadataProvider.class)
                         .orderedStream()
                         .toList())
                 .getDataSourcePoolMetadata(dataSource);
         Integer most = pool == null ? null : pool.getMax();
-        return most == null || most < 1 ? USUAL_POOL : most;
+        return pool == null || most == null || most < 1
+                ? ConnectionPool.UNKNOWN
+                : new ConnectionPool(most, () -> Objects.requireNonNullElse(pool.getActive(), 0));
     }
 }

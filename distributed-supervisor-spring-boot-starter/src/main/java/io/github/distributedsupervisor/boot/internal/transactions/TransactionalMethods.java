@@ -2,10 +2,12 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.Stateful;
+import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
@@ -17,17 +19,21 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -41,6 +47,10 @@ public final class TransactionalMethods {
     private static final Set<String> CHECKS_RESULT = Set.of(
             "org.springframework.security.access.prepost.PostAuthorize",
             "org.springframework.security.access.prepost.PostFilter");
+    private static final Set<Integer> BEGINNING = Set.of(
+            TransactionDefinition.PROPAGATION_REQUIRED,
+            TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+            TransactionDefinition.PROPAGATION_NESTED);
     private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
 
     final LatestReads latestReads = new LatestReads();
@@ -57,8 +67,17 @@ public final class TransactionalMethods {
     /** @param name for the transaction, as Spring would name it */
     record Definition(String name, TransactionAttribute attribute, TransactionManagers.Manager manager) {}
 
-    /** A method with a transaction that may write. */
-    record Found(Class<?> type, Method method, Definition definition, AtomicBoolean changesResultLater) {}
+    /**
+     * A method with a transaction that may write.
+     *
+     * @param joiner replaces Spring's interceptor where that would begin a second transaction; otherwise null
+     */
+    record Found(
+            Class<?> type,
+            Method method,
+            Definition definition,
+            AtomicBoolean changesResultLater,
+            @Nullable MethodInterceptor joiner) {}
 
     public TransactionalMethods(ConfigurableListableBeanFactory beanFactory, TransactionManagers managers) {
         this.managers = managers;
@@ -143,6 +162,15 @@ public final class TransactionalMethods {
         }
     }
 
+    boolean isReadOnly(Class<?> type, Method method) {
+        TransactionAttribute attribute = attributes.obtain().getTransactionAttribute(method, type);
+        return attribute != null && attribute.isReadOnly();
+    }
+
+    ConnectionPool pool() {
+        return managers.pool();
+    }
+
     /** Null unless the method has a transaction that may write. */
     @Nullable
     Found find(Class<?> type, Method method) {
@@ -157,6 +185,9 @@ public final class TransactionalMethods {
             return null;
         }
         String who = nameOf(type, method);
+        if (AnnotatedElementUtils.hasAnnotation(method, DurableEventListener.class)) {
+            return ofListener(type, method, attribute);
+        }
         if (attribute.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRED) {
             throw refusal(
                     who,
@@ -182,7 +213,37 @@ public final class TransactionalMethods {
                     "Let the listener call a method of the child through its reference.");
         }
         Definition definition = new Definition(who, attribute, managers.find(who, attribute.getQualifier(), type));
-        return new Found(type, method, definition, new AtomicBoolean(hasAnnotation(type, method, CHECKS_RESULT)));
+        return new Found(type, method, definition, new AtomicBoolean(hasAnnotation(type, method, CHECKS_RESULT)), null);
+    }
+
+    /** A listener is called outside any transaction, so each propagation either begins one or does not. */
+    private @Nullable Found ofListener(Class<?> type, Method method, TransactionAttribute attribute) {
+        String who = "The durable listener " + nameOf(type, method);
+        int propagation = attribute.getPropagationBehavior();
+        if (propagation == TransactionDefinition.PROPAGATION_MANDATORY) {
+            throw new InvalidSupervisorSetupException(
+                    who + " has the propagation MANDATORY, but runs after the transaction of its publisher.",
+                    "Remove the propagation.");
+        }
+        if (!BEGINNING.contains(propagation)) {
+            return null;
+        }
+        if (hasAnnotation(type, method, RETRYABLE)) {
+            throw new InvalidSupervisorSetupException(
+                    who + " has @Transactional and is retried by an annotation such as @Retryable.",
+                    "Remove that annotation. The event is retried anyway, as distributed-supervisor.messages.* says.");
+        }
+        Definition definition =
+                new Definition(nameOf(type, method), attribute, managers.find(who, attribute.getQualifier(), type));
+        boolean joins = propagation == TransactionDefinition.PROPAGATION_REQUIRED;
+        return new Found(type, method, definition, new AtomicBoolean(), joins ? null : joinerOf(definition));
+    }
+
+    /** It needs no rollback rules, because each exception of a listener rolls back. */
+    private static MethodInterceptor joinerOf(Definition definition) {
+        TransactionAttribute required = new DefaultTransactionAttribute();
+        TransactionManager manager = definition.manager().spring();
+        return new TransactionInterceptor(manager, (method, type) -> required);
     }
 
     private static boolean endsLater(Method method) {

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,10 @@ public final class TurnInterceptor implements MethodInterceptor {
         @Nullable
         Object enter(Transactions.Code method) throws Throwable {
             if (SendingTransaction.isOpen(found.definition().manager().dataSource())) {
-                throw new IllegalStateException(
-                        found.definition().name() + " must commit together with its child, but advice has begun"
-                                + " a transaction before. Order that advice after Spring's, for example with"
-                                + " @EnableTransactionManagement(order = 0) and @Order(1), so that it joins the transaction");
+                throw new IllegalStateException(found.definition().name()
+                        + " must commit together with the supervisor's tables, but advice has begun"
+                        + " a transaction before. Order that advice after Spring's, for example with"
+                        + " @EnableTransactionManagement(order = 0) and @Order(1), so that it joins the transaction");
             }
             EXPECTED.remove();
             try {
@@ -129,7 +130,9 @@ public final class TurnInterceptor implements MethodInterceptor {
             throws Throwable {
         Transactions.Scope withNextRun = method -> scope.around(() -> {
             try {
-                return method.run();
+                Object result = method.run();
+                job.requireFinished();
+                return result;
             } catch (Throwable e) {
                 if (job.wasInterrupted(e)) {
                     TurnTransaction.currentStatus().setRollbackOnly();
@@ -161,7 +164,9 @@ public final class TurnInterceptor implements MethodInterceptor {
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         Expected expected = EXPECTED.get();
         if (expected != null && expected.is(call)) {
-            return expected.enter(() -> JoinedCall.run(spring, call, TurnTransaction.currentStatus()));
+            MethodInterceptor joiner =
+                    Objects.requireNonNullElse(expected.found().joiner(), spring);
+            return expected.enter(() -> JoinedCall.run(joiner, call, TurnTransaction.currentStatus()));
         }
         Expected elsewhere = ofChild;
         if (elsewhere != null && elsewhere.is(call) && !elsewhere.thread().equals(Thread.currentThread())) {

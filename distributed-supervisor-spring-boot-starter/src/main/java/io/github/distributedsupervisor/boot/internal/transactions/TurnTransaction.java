@@ -1,15 +1,18 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.boot.internal.store.TurnFailures;
 import io.github.distributedsupervisor.boot.internal.store.TurnStatements;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.BrokenTransactionException;
+import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +49,7 @@ final class TurnTransaction implements Transaction {
     private final SessionLimits limits;
     private final AbstractTransactionStatus status;
     private final int limitSeconds;
+    private final int answerSeconds;
     private final @Nullable String isolating;
     private final long beganNanos = System.nanoTime();
     private final AfterTransaction afterwards = new AfterTransaction();
@@ -69,17 +73,24 @@ final class TurnTransaction implements Transaction {
 
     /** @param isolating null when the driver sets the isolation level */
     private TurnTransaction(
-            TransactionalMethods.Definition method, boolean ofJob, TurnStatements rows, @Nullable String isolating) {
+            TransactionalMethods.Definition method,
+            @Nullable Child owner,
+            TurnStatements rows,
+            @Nullable String isolating) {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition(method.attribute());
         definition.setName(method.name());
         int timeout = definition.getTimeout() > 0
                 ? definition.getTimeout()
                 : method.manager().spring().getDefaultTimeout();
         this.method = method;
-        this.ofJob = ofJob;
+        this.ofJob = owner instanceof TransactionalJob;
         this.rows = rows;
         this.limits = new SessionLimits(rows);
-        this.limitSeconds = timeout > 0 ? timeout : USUAL_SECONDS;
+        int idleSeconds = owner instanceof DurableListener.Target listener
+                ? (int) listener.idleLimit().toSeconds()
+                : USUAL_SECONDS;
+        this.limitSeconds = timeout > 0 ? timeout : idleSeconds;
+        this.answerSeconds = Math.max(USUAL_SECONDS, timeout);
         this.isolating = isolating;
         if (isolating != null) {
             definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
@@ -90,21 +101,21 @@ final class TurnTransaction implements Transaction {
     static Transaction begin(
             String child,
             TransactionalMethods.Definition method,
-            boolean ofJob,
+            @Nullable Child owner,
             TurnStatements rows,
             OutsideSql outside) {
         ManagerListener.addTo(method.manager().spring());
         AtomicBoolean queriesFirst = method.manager().queriesFirst();
         String isolating =
                 queriesFirst.get() ? null : rows.isolating(method.attribute().getIsolationLevel());
-        TurnTransaction transaction = new TurnTransaction(method, ofJob, rows, isolating);
+        TurnTransaction transaction = new TurnTransaction(method, owner, rows, isolating);
         try {
             transaction.prepare();
         } catch (RuntimeException | Error e) {
             transaction.rollBack();
             if (isolating != null && e.getCause() instanceof SQLException sql && TurnFailures.isTooLate(sql)) {
                 queriesFirst.set(true);
-                return begin(child, method, ofJob, rows, outside);
+                return begin(child, method, owner, rows, outside);
             }
             throw e;
         }
@@ -190,7 +201,7 @@ final class TurnTransaction implements Transaction {
             throw new BrokenTransactionException(child);
         }
         return onConnection("write the row of the child", connection -> {
-            limits.limitAnswers(connection, Math.max(USUAL_SECONDS, limitSeconds));
+            limits.limitAnswers(connection, answerSeconds);
             return rows.write(connection, child, row, handled);
         });
     }
@@ -353,8 +364,20 @@ final class TurnTransaction implements Transaction {
     }
 
     @Override
+    public boolean hasTimedOut(Throwable failure) {
+        List<Throwable> causes = SpringTransactions.causesOf(failure);
+        return isOverdue()
+                || (causes.stream().anyMatch(SpringTransactions::isTimeout)
+                        && causes.stream().noneMatch(SpringTransactions::isConflict));
+    }
+
+    private boolean isOverdue() {
+        return System.nanoTime() - beganNanos >= TimeUnit.SECONDS.toNanos(limitSeconds);
+    }
+
+    @Override
     public String explain(Throwable failure) {
-        return System.nanoTime() - beganNanos < TimeUnit.SECONDS.toNanos(limitSeconds)
+        return !isOverdue()
                 ? ""
                 : ". The transaction was open for more than " + limitSeconds
                         + " s, and the database ends one that is idle for so" + " long. If " + method.name()

@@ -50,6 +50,11 @@ abstract class ForwardingTransaction implements Transaction {
     }
 
     @Override
+    public boolean hasTimedOut(Throwable failure) {
+        return inner.hasTimedOut(failure);
+    }
+
+    @Override
     public String explain(Throwable failure) {
         return inner.explain(failure);
     }

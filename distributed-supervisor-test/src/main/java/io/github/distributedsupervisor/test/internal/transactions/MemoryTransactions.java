@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
@@ -76,10 +77,25 @@ public record MemoryTransactions(Transactions application, RowLocks rows, Memory
             }
 
             @Override
+            public boolean commitsDespite(Throwable failure) {
+                return found.commitsDespite(failure);
+            }
+
+            @Override
             public AtomicBoolean changesResultLater() {
                 return found.changesResultLater();
             }
         };
+    }
+
+    @Override
+    public boolean isReadOnly(Class<?> type, Method method) {
+        return application.isReadOnly(type, method);
+    }
+
+    @Override
+    public ConnectionPool pool() {
+        return application.pool();
     }
 
     @Override

@@ -76,7 +76,15 @@ record TransactionAnnotation(Annotation found) {
     }
 
     boolean isRequired() {
-        return attribute(isOfSpring() ? "propagation" : "value").toString().equals("REQUIRED");
+        return propagation().equals("REQUIRED");
+    }
+
+    boolean beginsTransaction() {
+        return Set.of("REQUIRED", "REQUIRES_NEW", "NESTED").contains(propagation());
+    }
+
+    private String propagation() {
+        return attribute(isOfSpring() ? "propagation" : "value").toString();
     }
 
     /** The rule for the nearest superclass decides. Without one, only unchecked exceptions roll back. */

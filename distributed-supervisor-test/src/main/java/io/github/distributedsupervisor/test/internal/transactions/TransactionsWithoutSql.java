@@ -68,17 +68,27 @@ public final class TransactionsWithoutSql implements Transactions {
     }
 
     private Optional<TransactionAnnotation> annotationOf(Class<?> type, Method method) {
+        return anyAnnotationOf(type, method).filter(TransactionAnnotation::mayWrite);
+    }
+
+    private Optional<TransactionAnnotation> anyAnnotationOf(Class<?> type, Method method) {
         return found.computeIfAbsent(
-                new Key(type, method),
-                key -> Optional.ofNullable(TransactionAnnotation.of(type, method))
-                        .filter(TransactionAnnotation::mayWrite));
+                new Key(type, method), key -> Optional.ofNullable(TransactionAnnotation.of(type, method)));
     }
 
     @Override
     public @Nullable Boundary boundaryOf(Child child, Class<?> type, Method method) {
         return annotationOf(type, method)
+                .filter(TransactionAnnotation::beginsTransaction)
                 .map(annotation -> new Empty(annotation, permits))
                 .orElse(null);
+    }
+
+    @Override
+    public boolean isReadOnly(Class<?> type, Method method) {
+        return anyAnnotationOf(type, method)
+                .filter(annotation -> !annotation.mayWrite())
+                .isPresent();
     }
 
     @Override
@@ -119,6 +129,11 @@ public final class TransactionsWithoutSql implements Transactions {
         @Override
         public boolean mustRollBack(@Nullable Throwable failure) {
             return failure != null && annotation != null && annotation.rollsBackOn(failure);
+        }
+
+        @Override
+        public boolean commitsDespite(Throwable failure) {
+            return !mustRollBack(failure);
         }
 
         @Override

@@ -1,0 +1,19 @@
+package io.github.distributedsupervisor.internal.transactions;
+
+import java.util.function.IntSupplier;
+
+/**
+ * The connection pool of the application.
+ *
+ * @param inUse counts the borrowed connections, on any thread and without blocking
+ */
+public record ConnectionPool(int size, IntSupplier inUse) {
+
+    /** For a pool that tells nothing. It has HikariCP's default size. */
+    public static final ConnectionPool UNKNOWN = new ConnectionPool(10, () -> 0);
+
+    /** Whether a quarter of the pool would stay free if one more connection were borrowed. */
+    boolean hasRoom() {
+        return inUse.getAsInt() < Math.max(1, size * 3L / 4);
+    }
+}
