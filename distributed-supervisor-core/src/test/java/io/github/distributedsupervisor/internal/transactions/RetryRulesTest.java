@@ -37,6 +37,19 @@ class RetryRulesTest {
     }
 
     @Test
+    void theAttemptsOfTheNewestDefaultsOutlastADay() {
+        MessagePolicy policy = MessagePolicy.USUAL.with(
+                new MessagePolicy.Overrides(null, MessagePolicy.ATTEMPTS_FOR_A_DAY, null, null, null));
+
+        List<MessageFailure> all = retries(
+                Defaults.V0_6,
+                usual -> new RetryRules(usual.message(), policy, usual.defaults(), usual.now()).crashed("down"));
+
+        assertThat(Duration.ofMillis(all.get(all.size() - 1).retryAt()).toHours())
+                .isBetween(24L, 34L);
+    }
+
+    @Test
     void anOutageIsRetriedForAWeekAndLeavesAllAttempts() {
         List<MessageFailure> all = retries(Defaults.V0_5, rules -> rules.retryLater("down", null));
 

@@ -86,6 +86,17 @@ class ImpliedSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        BOTH + ", 400",
+        "defaults=v0.6, 400",
+        "defaults=v0.5 cluster.type=database, 10",
+        BOTH + " messages.max-attempts=10, 10"
+    })
+    void theNewestDefaultsRetryForADay(String settings, int attempts) {
+        assertThat(bind(environment(settings)).messages().maxAttempts()).isEqualTo(attempts);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"defaults=v0.6", "cluster.type=database", "defaults=v0.3 cluster.type=database"})
     void oneOfThemImpliesNothing(String settings) {
         SupervisorProperties properties = bind(environment(settings));

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.boot.Clusters;
-import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.web.server.ResponseStatusException;
 
 /** What {@link SupervisedEntity} promises, on two nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -139,12 +139,9 @@ abstract class EntityContract {
     }
 
     @Test
-    void aCheckedExceptionRollsBackUnlessSpringCommitsAndAServerErrorIsACrash() {
+    void aCheckedExceptionRollsBackUnlessSpringCommitsAndSoDoesAServerError() {
         assertThatThrownBy(() -> cart.add("checked")).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> cart.add("502"))
-                .isInstanceOfSatisfying(
-                        ChildInvocationException.class,
-                        crash -> assertThat(crash.crashed()).isTrue());
+        assertThatThrownBy(() -> cart.add("502")).isInstanceOf(ResponseStatusException.class);
         assertThat(cart.summary()).isEmpty();
 
         assertThatThrownBy(() -> cart.addInTransaction("key", "checked")).isInstanceOf(IOException.class);

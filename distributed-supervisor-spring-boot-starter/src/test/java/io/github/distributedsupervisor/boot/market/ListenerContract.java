@@ -142,7 +142,7 @@ abstract class ListenerContract extends EntityContract {
             throw new IOException("refused");
         });
         publish(0, new Placed(id, ""));
-        long event = awaitFailed(FailedMessage.Status.REFUSED).id();
+        long event = awaitFailed(FailedMessage.Status.DEAD_LETTER).id();
         CompletableFuture<Integer> outcome = new CompletableFuture<>();
         listenerDoes(text -> {
             if (!operations.discard(event)) {
@@ -190,7 +190,7 @@ abstract class ListenerContract extends EntityContract {
         publish(0, new Placed(id, ""));
 
         assertThat(booked()).isOne();
-        assertThat(refusals.get(0)).hasMessageContainingAll("booking:events", "Send a durable message");
+        assertThat(refusals.get(0)).hasMessageContainingAll("durable listener 'booking'", "Send a durable message");
     }
 
     @Test

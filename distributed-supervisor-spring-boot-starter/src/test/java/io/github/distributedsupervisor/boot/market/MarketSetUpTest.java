@@ -73,6 +73,11 @@ class MarketSetUpTest {
         void on(String event) {}
     }
 
+    static class WithBadTimeout {
+        @DurableEventListener(value = "a", timeout = "30")
+        void on(String event) {}
+    }
+
     static class Twice {
         @DurableEventListener("a")
         void on(String event) {}
@@ -93,6 +98,7 @@ class MarketSetUpTest {
                 Arguments.of(WithStream.class, "field 'content' cannot be saved"),
                 Arguments.of(ForAll.class, "ApplicationEvent"),
                 Arguments.of(WithBadRate.class, "invalid rate '50'"),
+                Arguments.of(WithBadTimeout.class, "invalid timeout '30'"),
                 Arguments.of(Twice.class, "has the name 'a', and so has"),
                 Arguments.of(NamedLikeAChild.class, "so has a type of children"));
     }

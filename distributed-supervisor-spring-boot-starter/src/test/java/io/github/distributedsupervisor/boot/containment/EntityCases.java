@@ -1,0 +1,186 @@
+package io.github.distributedsupervisor.boot.containment;
+
+import static io.github.distributedsupervisor.boot.Clusters.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import jakarta.persistence.EntityNotFoundException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.http.HttpStatus;
+import org.springframework.util.Assert;
+import org.springframework.web.server.ResponseStatusException;
+
+/** A failed turn of an entity rolls back, and delays no other. */
+abstract class EntityCases extends RunningPlant {
+
+    static Stream<Exception> unexpected() {
+        return Stream.of(
+                new IllegalArgumentException("a negative amount"),
+                new Plant.SoldOut(),
+                new EntityNotFoundException("no such article"),
+                new DuplicateKeyException("taken", new SQLException("taken", "23505")),
+                new ResponseStatusException(HttpStatus.BAD_GATEWAY));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unexpected")
+    void badRequestsGetTheirExceptionAndTheNextIsAnswered(Exception failure) throws Exception {
+        for (int i = 0; i < 4; i++) {
+            assertThatThrownBy(() -> machine.plain(throwing(failure))).hasSameClassAs(failure);
+            assertThatThrownBy(() -> machine.keyed("key", insertingAndFailingOnce(failure)))
+                    .hasSameClassAs(failure)
+                    .hasMessage(failure.getMessage());
+        }
+
+        machine.keyed("key", step(this::insert));
+
+        assertThat(List.of(machine.count(), rows())).containsOnly(1);
+        assertThat(cluster.supervisor(0).whereis("machine:" + id).orElseThrow().restarts())
+                .isZero();
+    }
+
+    @Test
+    void aFailureBeforeAnyChangeKeepsTheInstanceAndIsLoggedWithItsPlace(CapturedOutput log) {
+        long before = machine.incarnation();
+
+        assertThatThrownBy(() -> machine.check(step(() -> Assert.isTrue(id.isEmpty(), "too many"))))
+                .isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(machine.incarnation()).isEqualTo(before);
+        assertThat(log).contains("entity 'machine:" + id + "' has rolled back its method check", "Assert.isTrue");
+    }
+
+    @Test
+    void anExceptionInNoRollbackForCommitsAsInABean() {
+        assertThatThrownBy(() -> machine.transactional(insertingAndFailingOnce(new Plant.Tolerated())))
+                .isInstanceOf(Plant.Tolerated.class);
+
+        assertThat(List.of(machine.count(), rows())).containsOnly(1);
+    }
+
+    @Test
+    void theFailureOfANestedCallDoesNotSayThatNothingHasRun() {
+        Plant.Machine missing = cluster.supervisor(0).existingEntity(Plant.Machine.class, "missing");
+        String soldOut = throwing(new Plant.SoldOut());
+
+        for (Plant.Step nested :
+                List.<Plant.Step>of(missing::count, () -> machine("").count())) {
+            assertThatThrownBy(() -> machine.plain(step(nested)))
+                    .isInstanceOf(ChildInvocationException.class)
+                    .hasNoCause();
+        }
+        assertThatThrownBy(() -> machine.plain(step(() -> machine("inner").plain(soldOut))))
+                .isInstanceOf(Plant.SoldOut.class);
+        assertThat(machine.count()).isZero();
+    }
+
+    static Stream<Exception> ofProviders() {
+        return Stream.of(
+                new SocketTimeoutException("down"),
+                new IllegalStateException("down"),
+                new Plant.Declined(),
+                new ResponseStatusException(HttpStatus.TOO_MANY_REQUESTS));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofProviders")
+    void onlyAFailingReminderWaits(Exception failure) throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicBoolean down = new AtomicBoolean(true);
+        machine.remind(step(() -> {
+            insert();
+            attempts.incrementAndGet();
+            if (down.get()) {
+                throw failure;
+            }
+        }));
+        await().until(() -> attempts.get() >= 2);
+
+        machine.plain("");
+
+        assertThat(List.of(machine.count(), rows())).containsExactly(1, 0);
+        down.set(false);
+        await().until(() -> machine.count() == 2);
+        assertThat(rows()).isOne();
+        assertThat(cluster.supervisor(0).whereis("machine:" + id).orElseThrow().restarts())
+                .isZero();
+    }
+
+    @Test
+    void aListedExceptionEndsAReminder(CapturedOutput log) {
+        String reminder = insertingAndFailingOnce(new Plant.Listed());
+
+        machine.remind(reminder);
+
+        await().until(() -> log.getAll().contains("threw an exception in its schedule or reminder '" + reminder));
+        await().during(Duration.ofMillis(300)).until(() -> machine.count() + rows() == 0);
+    }
+
+    @Test
+    void aMessageIsRetriedAfterACheckedExceptionUnlessThatIsTheApplicationsOwn() throws Exception {
+        messagesTo(id).transactional(insertingAndFailingOnce(new IOException("down")));
+        messagesTo(id).transactional(insertingAndFailingOnce(new Plant.Declined()));
+
+        assertThat(awaitFailed(FailedMessage.Status.REFUSED, 1).get(0).cause()).contains("Declined");
+        assertThat(List.of(machine.count(), rows())).containsOnly(1);
+    }
+
+    @Test
+    void anAttemptThatRunsIntoItsOwnTimeLimitCounts() throws Exception {
+        AtomicInteger charges = new AtomicInteger();
+        String slow = step(() -> {
+            charges.incrementAndGet();
+            Thread.sleep(1_300);
+            insert();
+        });
+
+        for (int i = 0; i < 5; i++) {
+            messagesTo(id + i).withinASecond(slow);
+        }
+
+        awaitFailed(FailedMessage.Status.DEAD_LETTER, 5);
+        assertThat(charges).hasValue(10);
+    }
+
+    @Test
+    void aResultThatCannotBeSentRollsBackAndLeavesItsKeyFree() {
+        AtomicInteger runs = new AtomicInteger();
+        String step = step(() -> {
+            runs.incrementAndGet();
+            insert();
+        });
+
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> machine.unsendable(step))
+                    .isInstanceOf(InvalidMessageException.class)
+                    .hasMessageContainingAll("rolled back", "PersistentBag");
+        }
+
+        assertThat(List.of(machine.count(), rows(), runs.get())).containsExactly(0, 0, 2);
+    }
+
+    @Test
+    void aReadOnlyMethodThatChangesTheStateFails() throws Exception {
+        assertThatThrownBy(() -> machine.readOnly("")).hasMessageContainingAll("machine:" + id, "without readOnly");
+        messagesTo(id).readOnly("");
+
+        assertThat(awaitFailed(FailedMessage.Status.DEAD_LETTER, 1).get(0).cause())
+                .contains("without readOnly");
+        assertThat(machine.count()).isZero();
+    }
+}

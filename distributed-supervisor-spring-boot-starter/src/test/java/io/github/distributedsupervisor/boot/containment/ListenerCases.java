@@ -1,0 +1,107 @@
+package io.github.distributedsupervisor.boot.containment;
+
+import static io.github.distributedsupervisor.boot.Clusters.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.distributedsupervisor.exception.RetryLaterException;
+import io.github.distributedsupervisor.operations.FailedMessage;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A failed, slow or hanging event delays no other work. */
+abstract class ListenerCases extends EntityCases {
+
+    @ParameterizedTest
+    @CsvSource({"plain, 2", "required, 1", "converted, 1", "unsupported, 2"})
+    void eachExceptionOfAListenerIsRetriedAndRollsItsTransactionBack(
+            String listener, int rowsOfEvent, CapturedOutput log) {
+        Stream.of(new IOException("down"), new Plant.Declined(), new AccessDeniedException("not yet"))
+                .forEach(failure -> publish(listener, insertingAndFailingOnce(failure)));
+
+        cluster.awaitMessages();
+
+        assertThat(operations().failed(9)).isEmpty();
+        assertThat(rows()).isEqualTo(3 * rowsOfEvent);
+        assertThat(log).contains("of the durable listener '" + listener + "'").doesNotContain("is not atomic");
+    }
+
+    @Test
+    void aListenerThatSupportsNoTransactionCallsAndPublishes() {
+        publish("unsupported", step(() -> {
+            insert();
+            machine.plain("");
+            publish("plain", step(this::insert));
+        }));
+
+        cluster.awaitMessages();
+
+        assertThat(List.of(machine.count(), rows())).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hasty, 0", "tuned, 2"})
+    void aTimeoutInterruptsTheMethodAndUsesAnAttempt(String listener, int rowsLeft) {
+        AtomicInteger attempts = new AtomicInteger();
+        publish(listener, step(() -> {
+            boolean first = attempts.incrementAndGet() == 1;
+            swallowInterruption(false);
+            insert();
+            if (first) {
+                throw new RetryLaterException("interrupted");
+            }
+        }));
+
+        assertThat(awaitFailed(FailedMessage.Status.DEAD_LETTER, 1).get(0).cause())
+                .contains("timeout of 300 ms");
+        assertThat(List.of(attempts.get(), rows())).containsExactly(2, rowsLeft);
+    }
+
+    @Test
+    void listenersWithBacklogsLeaveConnectionsToRequests() {
+        TransactionTemplate transaction = bean(TransactionTemplate.class);
+        AtomicInteger running = new AtomicInteger();
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        String service = step(() -> {
+            seen.add(running.incrementAndGet());
+            transaction.executeWithoutResult(status -> LockSupport.parkNanos(100_000_000));
+            running.decrementAndGet();
+        });
+
+        transaction.executeWithoutResult(
+                status -> IntStream.range(0, 10).forEach(i -> publish(new Crowd.ToAll(service))));
+
+        cluster.awaitMessages();
+        assertThat(seen).hasSize(10 * Crowd.LISTENERS);
+        assertThat(seen.stream().sorted().toList().get(seen.size() / 2))
+                .as("the median of the attempts that want a connection")
+                .isLessThan(bean(HikariDataSource.class).getMaximumPoolSize());
+    }
+
+    @Test
+    void theBoundOfTheNodeLowersNoChosenConcurrency() {
+        TransactionTemplate transaction = bean(TransactionTemplate.class);
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        String holdsConnection = step(() -> transaction.execute(status -> answer.join()));
+        try {
+            IntStream.range(0, 9).forEach(i -> publish("wide", holdsConnection));
+
+            await().until(() -> answer.getNumberOfDependents() == 9);
+        } finally {
+            answer.complete(true);
+        }
+        cluster.awaitMessages();
+    }
+}

@@ -1,0 +1,201 @@
+package io.github.distributedsupervisor.boot.containment;
+
+import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.RequestKey;
+import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.once.OncePerCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.hibernate.collection.spi.PersistentBag;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An application whose methods do what the running test has put into {@link #STEPS}. */
+@EnableAutoConfiguration
+@EnableScheduling
+@Import({Plant.Listeners.class, Plant.Jobs.class, Crowd.class})
+class Plant {
+
+    static final Map<String, Step> STEPS = new ConcurrentHashMap<>();
+
+    interface Step {
+        void run() throws Exception;
+    }
+
+    static void run(String step) throws Exception {
+        STEPS.getOrDefault(step, () -> {}).run();
+    }
+
+    static class SoldOut extends RuntimeException {}
+
+    static class Listed extends RuntimeException {}
+
+    static class Tolerated extends RuntimeException {}
+
+    static class Declined extends Exception {}
+
+    /** Each method that takes a step first adds one to the count. */
+    interface Machine {
+        void plain(String step) throws Exception;
+
+        void transactional(String step) throws Exception;
+
+        void keyed(@RequestKey String key, String step) throws Exception;
+
+        void withinASecond(String step) throws Exception;
+
+        void readOnly(String step) throws Exception;
+
+        /** Changes nothing. */
+        void check(String step) throws Exception;
+
+        void remind(String step);
+
+        Object unsendable(@RequestKey String step) throws Exception;
+
+        int count();
+
+        long incarnation();
+    }
+
+    @SupervisedEntity(value = "machine", answers = Listed.class)
+    static class MachineEntity extends EntityChild<Integer> implements Machine {
+
+        MachineEntity() {
+            super(0);
+        }
+
+        @Override
+        public void plain(String step) throws Exception {
+            setState(state() + 1);
+            run(step);
+        }
+
+        @Override
+        @Transactional(noRollbackFor = Tolerated.class)
+        public void transactional(String step) throws Exception {
+            plain(step);
+        }
+
+        @Override
+        @Transactional
+        public void keyed(String key, String step) throws Exception {
+            plain(step);
+        }
+
+        @Override
+        @Transactional(timeout = 1)
+        public void withinASecond(String step) throws Exception {
+            plain(step);
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public void readOnly(String step) throws Exception {
+            plain(step);
+        }
+
+        @Override
+        public void check(String step) throws Exception {
+            run(step);
+        }
+
+        @Override
+        public void remind(String step) {
+            context().remind(step, context().now());
+        }
+
+        @Override
+        @Transactional
+        public void onSchedule(Due due) throws Exception {
+            plain(due.name());
+        }
+
+        @Override
+        @Transactional
+        public Object unsendable(String step) throws Exception {
+            plain(step);
+            return List.of(new PersistentBag<String>());
+        }
+
+        @Override
+        @Transactional(readOnly = true)
+        public int count() {
+            return state();
+        }
+
+        @Override
+        public long incarnation() {
+            return context().incarnation();
+        }
+    }
+
+    record Task(String listener, String step) {}
+
+    static class Listeners {
+
+        @DurableEventListener(value = "plain", condition = "#a0.listener == 'plain'")
+        void plain(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @Transactional
+        @DurableEventListener(value = "required", condition = "#a0.listener == 'required'")
+        void required(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @DurableEventListener(value = "wide", concurrency = 9, condition = "#a0.listener == 'wide'")
+        void wide(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @Transactional
+        @DurableEventListener(value = "hasty", timeout = "300ms", condition = "#a0.listener == 'hasty'")
+        void hasty(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @DurableEventListener(value = "tuned", timeout = "1h", condition = "#a0.listener == 'tuned'")
+        void tuned(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        @DurableEventListener(value = "converted", condition = "#a0.listener == 'converted'")
+        void converted(Task task) throws Exception {
+            run(task.step());
+        }
+
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        @DurableEventListener(value = "unsupported", condition = "#a0.listener == 'unsupported'")
+        void unsupported(Task task) throws Exception {
+            run(task.step());
+        }
+    }
+
+    /** They run only on demand. */
+    static class Jobs {
+
+        @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
+        @OncePerCluster("plain-job")
+        void plain() throws Exception {
+            run("plain-job");
+        }
+
+        @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
+        @OncePerCluster(value = "transactional-job", transactional = true)
+        @Transactional
+        void transactional() throws Exception {
+            run("transactional-job");
+        }
+    }
+}
