@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import io.github.distributedsupervisor.internal.state.EntityState;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,33 +15,37 @@ import org.jspecify.annotations.Nullable;
 public abstract class EntityChild<S> implements Child, Stateful<S> {
 
     private @Nullable ChildContext context = CurrentChild.contextOfNew();
-    private S state;
+    private final EntityState<S> state;
 
     /**
      * Creates the object. A saved state replaces the initial one before {@link #onStart}.
      *
-     * @param initial the state of an entity that has none yet
+     * @param initial the state of an entity that has none yet. Each entity gets a copy, so this can be a constant
      */
     protected EntityChild(S initial) {
-        this.state = Objects.requireNonNull(initial, "the initial state must not be null");
+        this.state =
+                new EntityState<>(getClass(), Objects.requireNonNull(initial, "the initial state must not be null"));
     }
 
     /**
      * The state. A method may change this object, or replace it with {@link #setState}.
      *
      * @return the state
+     * @throws IllegalStateException with {@link Defaults#V0_6}, while a supervisor creates this object, because the
+     *     saved state is not restored yet. Use it from {@link #onStart} on
      */
     protected S state() {
-        return state;
+        return state.get();
     }
 
     /**
-     * Replaces the state.
+     * Replaces the state, or in a constructor the initial state. The initial state and the constants of this class and
+     * of the state's class are copied, also inside a record. Any other object becomes the state itself.
      *
      * @param newState the new state
      */
     protected void setState(S newState) {
-        state = Objects.requireNonNull(newState, "the state must not be null");
+        state.set(Objects.requireNonNull(newState, "the state must not be null"));
     }
 
     /**
@@ -83,11 +88,11 @@ public abstract class EntityChild<S> implements Child, Stateful<S> {
 
     @Override
     public S captureState() {
-        return state;
+        return state.capture();
     }
 
     @Override
     public void restoreState(S saved) {
-        state = saved;
+        state.restore(saved);
     }
 }

@@ -81,7 +81,7 @@ final class ChildInstance {
         try {
             leaveContext = child.deriveContexts(parts.services().calls().contexts());
             current.starts(context);
-            child.make();
+            state.makeChild();
             CommitPolicy.Durable durable = new CommitPolicy.Durable(parts.owner());
             TransactionalCommits transactional =
                     child.isTransactional() ? new TransactionalCommits(parts, durable) : null;

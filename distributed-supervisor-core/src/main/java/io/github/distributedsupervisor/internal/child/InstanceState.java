@@ -1,11 +1,14 @@
 package io.github.distributedsupervisor.internal.child;
 
+import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.ChildChange;
+import io.github.distributedsupervisor.internal.state.EntityState;
 import io.github.distributedsupervisor.internal.state.Receipts;
 import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.state.StateCopies;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.Arrays;
@@ -42,6 +45,19 @@ final class InstanceState {
         this.services = parts.services();
     }
 
+    /** Creates the child's object, which must not use its state meanwhile. */
+    void makeChild() throws Exception {
+        EntityState.Creation creation =
+                EntityState.beginCreation(services.codec(), services.calls().defaults());
+        try {
+            child.make();
+        } catch (Exception e) {
+            throw creation.reasonOf(e);
+        } finally {
+            creation.end();
+        }
+    }
+
     /** Gives a new instance what its record has saved. */
     void continueFrom(byte @Nullable [] saved) throws Exception {
         if (saved != null && Receipts.areIn(saved)) {
@@ -50,6 +66,11 @@ final class InstanceState {
         byte[] state = Receipts.stateIn(saved);
         if (state != null && child.get() instanceof Stateful<?> stateful) {
             restore(CapturedState.of(state), stateful);
+        } else if (child.traits().entity() && child.get() instanceof Stateful<?> stateful) {
+            Class<?> type = child.classOf(child.get());
+            if (!EntityChild.class.isAssignableFrom(type)) { // which makes its own copy
+                new StateCopies(type, services.codec()).separate(stateful);
+            }
         }
     }
 
@@ -112,7 +133,7 @@ final class InstanceState {
                     || CapturedState.versionOf(kept.newest()) == stateful.stateVersion()) {
                 throw unreadable(e);
             }
-            child.make(); // the state may have been restored in part
+            makeChild(); // the state may have been restored in part
 
             restoreOther(before, e);
             otherState = kept.newest();

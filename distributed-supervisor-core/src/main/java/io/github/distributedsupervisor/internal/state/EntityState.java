@@ -1,0 +1,112 @@
+package io.github.distributedsupervisor.internal.state;
+
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.spi.MessageCodec;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Holds the state of an {@code EntityChild}. It refuses access before the restore, and shares the state with no other
+ * entity. In an object that no supervisor has created, as in a unit test, it does neither.
+ *
+ * @param <S> the class of the state
+ */
+public final class EntityState<S> {
+
+    private static final Logger LOG = LogText.logger(EntityState.class);
+    private static final ThreadLocal<@Nullable Creation> CREATION = new ThreadLocal<>();
+
+    private static final ClassValue<AtomicBoolean> WARNED = new ClassValue<>() {
+        @Override
+        protected AtomicBoolean computeValue(Class<?> type) {
+            return new AtomicBoolean();
+        }
+    };
+
+    private final @Nullable Creation creation = CREATION.get();
+    private final Class<?> entity;
+    private final S initial;
+
+    /** Null until its first use, so that an entity with a saved state copies nothing. */
+    private @Nullable S state;
+
+    private boolean ownsInitial;
+
+    /** The time in which a supervisor runs the constructor of a child and initializes it, on this thread. */
+    public static final class Creation {
+
+        private final MessageCodec codec;
+        private final Defaults defaults;
+        private boolean ended;
+        private @Nullable IllegalStateException refusal;
+
+        private Creation(MessageCodec codec, Defaults defaults) {
+            this.codec = codec;
+            this.defaults = defaults;
+        }
+
+        /** Returns the refusal behind a failed creation, if any, because Spring's exceptions leave out its text. */
+        public Exception reasonOf(Exception failure) {
+            return refusal != null ? refusal : failure;
+        }
+
+        public void end() {
+            ended = true;
+            CREATION.remove();
+        }
+    }
+
+    public EntityState(Class<?> entity, S initial) {
+        this.entity = entity;
+        this.initial = initial;
+    }
+
+    public static Creation beginCreation(MessageCodec codec, Defaults defaults) {
+        Creation begun = new Creation(codec, defaults);
+        CREATION.set(begun);
+        return begun;
+    }
+
+    /** Returns the state to the entity's own code. */
+    public S get() {
+        if (creation != null && !creation.ended) {
+            String problem = entity.getName() + " calls state() in its constructor, a field initializer or"
+                    + " @PostConstruct. The saved state replaces that object afterwards, so changes to it are lost."
+                    + " Call state() from onStart on, and pass the initial state to super(...) or setState(...)";
+            if (creation.defaults.includes(Defaults.V0_6)) {
+                creation.refusal = new IllegalStateException(problem);
+                throw creation.refusal;
+            }
+            if (!WARNED.get(entity).getAndSet(true)) {
+                LOG.warn("{}. 'defaults: v0.6' refuses this.", problem);
+            }
+        }
+        return capture();
+    }
+
+    /** Replaces the state for the entity's own code, which may go on changing the object that it has passed. */
+    public void set(S next) {
+        state = creation == null
+                ? next
+                : new StateCopies(entity, creation.codec).withoutConstants(next, ownsInitial ? null : initial);
+    }
+
+    public S capture() {
+        if (state == null) {
+            ownsInitial = creation == null || StateCopies.hasTransientValue(initial);
+            if (creation == null || ownsInitial) { // a copy would lack the transient values
+                set(initial);
+            } else {
+                state = new StateCopies(entity, creation.codec).copy(initial);
+            }
+        }
+        return Objects.requireNonNull(state);
+    }
+
+    public void restore(S saved) {
+        state = saved;
+    }
+}
