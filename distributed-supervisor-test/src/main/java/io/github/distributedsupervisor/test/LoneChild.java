@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
+import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
@@ -35,11 +36,13 @@ final class LoneChild implements InstanceMaker {
     private final ChildFactory factory;
     private final MessageCodec codec;
     private final CommitFaults faults = new CommitFaults();
+    private final UnsavedFields fields = new UnsavedFields();
     private @Nullable Child child;
 
     LoneChild(ChildSpec spec, ChildFactory factory, Class<? extends Child> type, Defaults defaults) {
         Set<String> packages = Set.of(type.getPackageName());
         HandTime time = new HandTime();
+        fields.checkClass(type);
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
@@ -97,6 +100,7 @@ final class LoneChild implements InstanceMaker {
     public Child make() throws Exception {
         Object arguments = codec.decode(codec.encode(spec.arguments().toArray()));
         child = factory.create(Arrays.asList((Object[]) Objects.requireNonNull(arguments)));
+        fields.checkInstance(Objects.requireNonNull(child, "the factory returned null"));
         return child;
     }
 

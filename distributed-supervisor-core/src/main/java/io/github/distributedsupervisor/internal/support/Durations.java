@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.support;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 /** Reads and checks the durations in annotations. */
 public final class Durations {
 
-    private static final Pattern SIMPLE = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
+    private static final Pattern SIMPLE = Pattern.compile("(\\d{1,12})(m|(?i:ms|s|h|d))");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^:}]*:([^}]*)}");
     private static final Duration LATEST_EXPIRY = Duration.ofDays(36_525);
 
@@ -23,6 +24,10 @@ public final class Durations {
         if (simple.matches()) {
             return Optional.of(Duration.of(Long.parseLong(simple.group(1)), unitOf(simple.group(2))));
         }
+        if (value.matches("\\d+M")) {
+            throw new IllegalArgumentException(
+                    what + " is '" + text + "', which is ambiguous; write m for minutes, or give months in days");
+        }
         try {
             return value.isEmpty() ? Optional.empty() : Optional.of(Duration.parse(value));
         } catch (DateTimeParseException e) {
@@ -34,7 +39,7 @@ public final class Durations {
     }
 
     private static ChronoUnit unitOf(String suffix) {
-        return switch (suffix) {
+        return switch (suffix.toLowerCase(Locale.ROOT)) {
             case "ms" -> ChronoUnit.MILLIS;
             case "s" -> ChronoUnit.SECONDS;
             case "m" -> ChronoUnit.MINUTES;

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.children.ChildListeners;
 import io.github.distributedsupervisor.boot.internal.children.ChildMethodWarnings;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedules;
 import io.github.distributedsupervisor.boot.internal.children.ChildSchedulingBypass;
+import io.github.distributedsupervisor.boot.internal.children.EntityChecks;
 import io.github.distributedsupervisor.boot.internal.listeners.Broker;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -42,6 +43,11 @@ class ChildFeaturesAutoConfiguration {
     @Bean
     ChildMethodWarnings supervisedChildMethodWarnings(ConfigurableListableBeanFactory beanFactory) {
         return new ChildMethodWarnings(beanFactory);
+    }
+
+    @Bean
+    EntityChecks supervisedEntityChecks(ConfigurableListableBeanFactory beanFactory) {
+        return new EntityChecks(beanFactory);
     }
 
     @Bean

@@ -37,7 +37,6 @@ public final class ChildMethodWarnings implements SmartInitializingSingleton {
     public void afterSingletonsInstantiated() {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
             checkType(entry.childClass());
-            UnsavedFields.warnOf(entry.childClass());
             ClassUtils.getAllInterfacesForClassAsSet(entry.childClass()).stream()
                     .flatMap(type -> Arrays.stream(type.getMethods()))
                     .filter(method -> !WITHOUT_CALLERS.contains(method.getDeclaringClass()) && !method.isSynthetic())

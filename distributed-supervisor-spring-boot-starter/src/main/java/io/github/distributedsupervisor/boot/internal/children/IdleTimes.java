@@ -22,13 +22,33 @@ record IdleTimes(Class<?> childClass, StringValueResolver placeholders) {
         return read("expireAfter", ChildClass.Declared::expireAfter, ChildSpec::expireAfter);
     }
 
+    /** Gives a description and an action for each time such as {@code 6M}, which Spring Boot reads as minutes. */
+    void reportAmbiguous(BiConsumer<String, String> report) {
+        ChildClass.Declared declared = ChildClass.of(childClass).declared();
+        passivateAfter().ifPresent(valid -> reportAmbiguous("passivateAfter", declared.passivateAfter(), report));
+        expireAfter().ifPresent(valid -> reportAmbiguous("expireAfter", declared.expireAfter(), report));
+    }
+
+    private void reportAmbiguous(String attribute, String written, BiConsumer<String, String> report) {
+        String text = resolve(written);
+        if (text.matches("\\+?\\d+M")) {
+            report.accept(
+                    attribute + " = \"" + written + "\" on " + childClass.getName() + " is ambiguous: '" + text
+                            + "' looks like months, but means minutes.",
+                    "Write " + text.replace('M', 'm') + " for minutes, or give months in days, such as 180d.");
+        }
+    }
+
+    private String resolve(String written) {
+        return Objects.toString(placeholders.resolveStringValue(written), "").strip();
+    }
+
     private Optional<Duration> read(
             String attribute, Function<ChildClass.Declared, String> value, BiConsumer<ChildSpec, Duration> check) {
         ChildClass.Declared declared = ChildClass.of(childClass).declared();
         String written = value.apply(declared);
         try {
-            String text = Objects.toString(placeholders.resolveStringValue(written), "")
-                    .strip();
+            String text = resolve(written);
             if (text.isEmpty()) {
                 return Optional.empty();
             }

@@ -98,6 +98,10 @@ public final class SpringChildFactory implements ChildFactory {
         return creators;
     }
 
+    IdleTimes idleTimes() {
+        return idleTimes;
+    }
+
     @Override
     public Child create(List<@Nullable Object> arguments) {
         CREATING.set(beanName);

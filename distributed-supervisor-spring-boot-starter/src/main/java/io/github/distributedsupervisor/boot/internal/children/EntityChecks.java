@@ -1,0 +1,118 @@
+package io.github.distributedsupervisor.boot.internal.children;
+
+import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Defaults;
+import io.github.distributedsupervisor.boot.internal.listeners.Broker;
+import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
+import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
+import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
+import io.github.distributedsupervisor.spi.ChildMailbox;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Reports declarations with which an entity would lose data, miss work or get the data of another entity. */
+public final class EntityChecks implements SmartInitializingSingleton, ChildFeature {
+
+    private static final Logger LOGGER = LogText.logger(EntityChecks.class);
+
+    private final ConfigurableListableBeanFactory beanFactory;
+    private final UnsavedFields fields = new UnsavedFields();
+
+    public EntityChecks(ConfigurableListableBeanFactory beanFactory) {
+        this.beanFactory = beanFactory;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
+            Class<?> type = entry.childClass();
+            entry.factory().idleTimes().reportAmbiguous(this::refuse); // other children expire too
+            if (ChildClass.of(type).entity()) {
+                fields.checkClass(type);
+                checkCacheKeys(type);
+                checkTriggers(type, entry.factory().passivateAfter().isPresent());
+            }
+        }
+    }
+
+    @Override
+    public @Nullable Runnable attach(String beanName, Child child, ChildMailbox mailbox) {
+        fields.checkInstance(targetOf(child));
+        return null;
+    }
+
+    private static Object targetOf(Object bean) {
+        Object target = AopProxyUtils.getSingletonTarget(bean);
+        return target == null ? bean : targetOf(target);
+    }
+
+    private void checkCacheKeys(Class<?> type) {
+        Collection<CacheOperationSource> sources = beanFactory
+                .getBeansOfType(CacheOperationSource.class, false, false)
+                .values();
+        Set<String> methods = namesOf(
+                type, method -> sources.stream().anyMatch(source -> CacheKeys.usesDefault(source, type, method)));
+        if (!methods.isEmpty()) {
+            refuse(
+                    "The methods " + methods + " of the entity " + type.getName() + " are cached without a key or key"
+                            + " generator. The default key lacks the id, so one entity would get another's result.",
+                    "Remove the cache annotation, or name a key or key generator. For a key with the id, add a public"
+                            + " method cacheKey() that returns id(), and write key = \"target.cacheKey()\".");
+        }
+    }
+
+    /** Warns of methods that Spring calls only while the entity is in memory. */
+    private static void checkTriggers(Class<?> type, boolean sleeps) {
+        Set<String> methods = namesOf(
+                type,
+                method -> AnnotatedElementUtils.hasAnnotation(method, EventListener.class)
+                        || (sleeps && Broker.listens(method)));
+        if (ApplicationListener.class.isAssignableFrom(type)) {
+            methods.add("onApplicationEvent");
+        }
+        if (sleeps) {
+            ChildSchedule.annotationsOf(type).keySet().forEach(method -> methods.add(method.getName()));
+        }
+        if (!methods.isEmpty()) {
+            LOGGER.warn(
+                    "The scheduled methods and listeners {} of the entity {} run only while it is in memory, and get"
+                            + " only the application events of its node. They neither wake it nor keep it awake. Use"
+                            + " reminders instead of @Scheduled, and let a listener on a bean send it durable"
+                            + " messages.",
+                    methods,
+                    type.getName());
+        }
+    }
+
+    private static Set<String> namesOf(Class<?> type, Predicate<Method> filter) {
+        return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) filter::test).stream()
+                .map(Method::getName)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Fails the start, or with earlier defaults warns. */
+    private void refuse(String description, String action) {
+        if (Defaults.parse(beanFactory.getBean(SupervisorProperties.class).defaults())
+                .includes(Defaults.V0_6)) {
+            throw new InvalidSupervisorSetupException(description, action);
+        }
+        LOGGER.warn("{} {} 'defaults: v0.6' refuses this.", description, action);
+    }
+}

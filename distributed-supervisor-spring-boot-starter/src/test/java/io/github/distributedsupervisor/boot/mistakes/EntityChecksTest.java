@@ -1,0 +1,136 @@
+package io.github.distributedsupervisor.boot.mistakes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
+import io.github.distributedsupervisor.test.ChildProbe;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+
+@ExtendWith(OutputCaptureExtension.class)
+class EntityChecksTest {
+
+    @EnableCaching
+    @AutoConfigureTestSupervisor
+    @Import({ConcurrentMapCacheManager.class, Entities.Settings.class})
+    static class Application {}
+
+    static ApplicationContextRunner with(String defaults, Class<?>... children) {
+        ApplicationContextRunner runner = new ApplicationContextRunner()
+                .withUserConfiguration(Application.class)
+                .withPropertyValues("distributed-supervisor.defaults=" + defaults);
+        for (Class<?> child : children) {
+            runner = runner.withInitializer(context -> ((GenericApplicationContext) context)
+                    .registerBean(child, definition -> definition.setScope("prototype")));
+        }
+        return runner;
+    }
+
+    private static int call(ApplicationContext context, String type, String id) {
+        return context.getBean(DistributedSupervisor.class)
+                .entity(type, id, IntSupplier.class)
+                .getAsInt();
+    }
+
+    @Test
+    void unsavedFieldsAndTriggersAreNamedOnce(CapturedOutput log) {
+        with("v0.6", Entities.Forgetful.class, Entities.OwnState.class, Entities.Triggered.class)
+                .run(context -> {
+                    assertThat(log)
+                            .contains("[calls] of the entity " + Entities.OwnState.class.getName())
+                            .contains("[broker, committed, event, onApplicationEvent, tick, twice] of the entity")
+                            .contains("reminders", "durable messages");
+                    call(context, "forgetful", "a");
+                    call(context, "forgetful", "b");
+                    assertNamesFields(log);
+                });
+    }
+
+    @Test
+    void aProbeNamesTheSameFields(CapturedOutput log) {
+        ChildProbe.of(Entities.Forgetful.class).start().move();
+
+        assertNamesFields(log);
+    }
+
+    private static void assertNamesFields(CapturedOutput log) {
+        assertThat(log)
+                .containsOnlyOnce(
+                        "[count, atomic, tally, inherited] of the entity " + Entities.Forgetful.class.getName())
+                .containsOnlyOnce("[lines, byName, slots] of the entity");
+    }
+
+    @Test
+    void correctEntitiesCauseNoWarning(CapturedOutput log) {
+        with(
+                        "v0.6",
+                        Entities.Careful.class,
+                        Entities.Snapshot.class,
+                        Entities.Keyed.class,
+                        Entities.Configured.class,
+                        Entities.Timed.class)
+                .run(context -> {
+                    assertThat(call(context, "careful", "a")).isOne();
+                    assertThat(Stream.of("a", "bcd", "a").map(id -> call(context, "keyed", id)))
+                            .containsExactly(1, 3, 1);
+                    assertThat(log).doesNotContain(Entities.class.getName());
+                });
+    }
+
+    @Test
+    void theCallerLearnsThatTheStateWasUsedTooEarly() {
+        with("v0.6", Entities.Early.class)
+                .run(context -> assertThatThrownBy(() -> call(context, "early", "a"))
+                        .hasMessageContainingAll("state()", "onStart"));
+    }
+
+    @Test
+    void aCacheWithoutAKeyIsRefused() {
+        with("v0.6", Entities.Cached.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContaining(
+                                "[composed, grouped, jcache, ofClass, ofInterface, plain, put] of the entity"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "expireAfter, 6M, ambiguous",
+        "passivateAfter, 1M, ambiguous",
+        "expireAfter, P6M, not valid",
+        "expireAfter, 6mo, not valid",
+        "expireAfter, 6, no unit"
+    })
+    void anUnclearTimeIsRefused(String attribute, String time, String reason) {
+        with("v0.6", Entities.Timed.class)
+                .withPropertyValues(attribute + "=" + time)
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll(attribute, reason));
+    }
+
+    @Test
+    void earlierDefaultsWarnOnce(CapturedOutput log) {
+        with("v0.5", Entities.Early.class, Entities.Cached.class, Entities.Months.class)
+                .run(context -> {
+                    assertThat(call(context, "early", "a")).isOne();
+                    assertThat(call(context, "early", "b")).isOne();
+                    assertThat(log)
+                            .containsOnlyOnce("calls state()")
+                            .containsOnlyOnce("cached without a key")
+                            .containsOnlyOnce("'6M' looks like months");
+                });
+    }
+}
