@@ -23,7 +23,8 @@ import java.lang.annotation.Target;
  *   <li>An exception rolls back all that its method has changed, unless Spring's rules commit the transaction of that method.
  *   <li>An exception that the interface declares, or that has an HTTP status from 400 to 499, reaches the caller as itself, and
  *       is no crash.
- *   <li>A method of a transactional entity fails if it writes SQL without {@code @Transactional}.
+ *   <li>A method of a transactional entity fails if it writes SQL without {@code @Transactional}. This is not
+ *       noticed if it uses the {@code DataSource} directly, or a template on it that is not a bean.
  * </ul>
  *
  * @since 0.5.0

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -36,7 +37,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Reports SQL that the thread of a transactional child commits apart from the child's state, once for each method. It sees
  * the transactions of the application's managers, and the writes of {@code JdbcClient}, {@code JdbcTemplate}, jOOQ and MyBatis
- * without one. In a turn of an entity, it refuses that SQL.
+ * without one. In a turn of an entity, it refuses that SQL. It sees only templates that are beans, and what is built on
+ * them, because the application's {@code DataSource} is not wrapped.
  */
 final class OutsideSql {
 
@@ -99,6 +101,12 @@ final class OutsideSql {
     static OutsideSql of(BeanFactory beanFactory) {
         OutsideSql outside = new OutsideSql();
         beanFactory.getBeanProvider(JdbcTemplate.class).forEach(outside::listenTo);
+        for (NamedParameterJdbcTemplate named : beanFactory.getBeanProvider(NamedParameterJdbcTemplate.class)) {
+            if (named.getJdbcOperations() instanceof JdbcTemplate template
+                    && !(template.getDataSource() instanceof WatchedDataSource)) {
+                outside.listenTo(template);
+            }
+        }
         beanFactory.getBeanProvider(ConfigurableTransactionManager.class).forEach(outside::listenTo);
         if (Libraries.JOOQ) {
             WithJooq.watch(beanFactory, outside::beforeStatement);
