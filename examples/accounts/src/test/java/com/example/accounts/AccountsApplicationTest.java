@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +22,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.client.RestClient;
 
 @DirtiesContext
+@ExtendWith(OutputCaptureExtension.class)
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
@@ -43,6 +45,12 @@ class AccountsApplicationTest {
                 .baseUrl("http://127.0.0.1:" + port + "/accounts/")
                 .defaultStatusHandler(status -> true, (request, response) -> {})
                 .build();
+    }
+
+    /** The output of the first test includes the start of the application. */
+    @AfterEach
+    void hasNoWarningAboutItsEntities(CapturedOutput output) {
+        assertThat(output).doesNotContainPattern("WARN.* of the entity ");
     }
 
     private void open(String id, long amount) {
@@ -158,7 +166,6 @@ class AccountsApplicationTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
     void receiverIsNotifiedAndNoEventIsLeft(CapturedOutput output) {
         open("tom", 10);
         open("kiosk", 1);

@@ -16,11 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -30,6 +34,7 @@ import org.springframework.web.client.RestClient;
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = "distributed-supervisor.node-name=node-of-the-test")
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class TickerWallApplicationTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -44,6 +49,12 @@ class TickerWallApplicationTest {
         String name = "wall-" + UUID.randomUUID();
         registry.add("distributed-supervisor.cluster.name", () -> name);
         registry.add("spring.datasource.url", () -> "jdbc:h2:mem:" + name);
+    }
+
+    /** The output of the first test includes the start of the application. */
+    @AfterEach
+    void hasNoWarningAboutItsEntities(CapturedOutput output) {
+        assertThat(output).doesNotContainPattern("WARN.* of the entity ");
     }
 
     @BeforeEach
