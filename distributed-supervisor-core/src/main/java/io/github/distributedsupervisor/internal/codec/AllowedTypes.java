@@ -1,9 +1,11 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Predicate;
 
 /** Decides which classes may be instantiated from bytes that come from the network. */
 public final class AllowedTypes {
@@ -120,19 +122,34 @@ public final class AllowedTypes {
     private static final int MANY = 10_000;
 
     private final Set<String> packages;
-    private final Set<String> more;
+    private final Predicate<String> more;
     private final ConcurrentMap<String, Boolean> cache = new ConcurrentHashMap<>();
 
     /** What the earlier format allows. It must not grow, because nodes of an earlier version would refuse the rest. */
     AllowedTypes(Set<String> packages) {
-        this(packages, Set.of());
+        this(packages, name -> false);
     }
 
     public static AllowedTypes ofFormat7(Set<String> packages) {
-        return new AllowedTypes(packages, SINCE_FORMAT_7);
+        return new AllowedTypes(packages, SINCE_FORMAT_7::contains);
     }
 
-    private AllowedTypes(Set<String> packages, Set<String> more) {
+    AllowedTypes withWebValues() {
+        return new AllowedTypes(packages, more.or(WebValues::includes));
+    }
+
+    /** Whether one allowed package, with its subpackages, has both a class and one of the others. */
+    boolean sharesPackage(Class<?> type, List<Class<?>> others) {
+        return packages.stream()
+                .filter(each -> isWithin(type.getPackageName(), each))
+                .anyMatch(each -> others.stream().anyMatch(other -> isWithin(other.getPackageName(), each)));
+    }
+
+    private static boolean isWithin(String packageName, String parent) {
+        return packageName.equals(parent) || packageName.startsWith(parent + ".");
+    }
+
+    private AllowedTypes(Set<String> packages, Predicate<String> more) {
         this.packages = new TreeSet<>(packages);
         this.more = more;
     }
@@ -167,7 +184,7 @@ public final class AllowedTypes {
     }
 
     private boolean decideOnClass(String name) {
-        if (JDK_CLASSES.contains(name) || more.contains(name) || JDK_INTERFACES.contains(name)) {
+        if (JDK_CLASSES.contains(name) || more.test(name) || JDK_INTERFACES.contains(name)) {
             return true;
         }
         int dot = name.lastIndexOf('.');
@@ -175,6 +192,6 @@ public final class AllowedTypes {
         if (JDK_PACKAGES.contains(packageName) || JDK_PREFIXES.stream().anyMatch(name::startsWith)) {
             return true;
         }
-        return packages.stream().anyMatch(each -> packageName.equals(each) || packageName.startsWith(each + "."));
+        return packages.stream().anyMatch(each -> isWithin(packageName, each));
     }
 }

@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.codec;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.Layout.Member;
 import io.github.distributedsupervisor.internal.state.CapturedState;
 import io.github.distributedsupervisor.internal.state.StateCodec;
+import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.SavedClasses;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
@@ -21,13 +23,14 @@ import org.apache.fory.type.Descriptor;
 import org.jspecify.annotations.Nullable;
 
 /** Reads both formats of values, and writes the one that all nodes can read: format 7, or Fory's own bytes. */
-public final class DefaultCodec implements StateCodec, SavedClasses {
+public final class DefaultCodec implements StateCodec, SavedClasses, DurableCodec {
 
     /** The newest format of values, which nodes announce. */
     public static final int FORMAT = GraphCodec.FORMAT;
 
     private final ForyMessageCodec earlier;
     private final GraphCodec graphs;
+    private final DurableRules durable;
     private final Set<Class<?>> inspected = ConcurrentHashMap.newKeySet();
     private volatile BooleanSupplier allReadNewest = () -> true;
     private volatile ValueRules rules = ValueRules.standalone(false);
@@ -35,7 +38,9 @@ public final class DefaultCodec implements StateCodec, SavedClasses {
     /** Allows value types and collections of the JDK, and the classes in the given packages and their subpackages. */
     public DefaultCodec(ClassLoader loader, Set<String> packages) {
         this.earlier = new ForyMessageCodec(loader, packages);
-        this.graphs = new GraphCodec(loader, AllowedTypes.ofFormat7(packages));
+        AllowedTypes allowed = AllowedTypes.ofFormat7(packages);
+        this.graphs = new GraphCodec(loader, allowed);
+        this.durable = new DurableRules(graphs, allowed);
     }
 
     public void follow(ValueRules newRules) {
@@ -100,8 +105,24 @@ public final class DefaultCodec implements StateCodec, SavedClasses {
     @Override
     public byte @Nullable [] encodeAndReadBack(Object state, Type expected, Predicate<byte[]> checked) {
         return writesNewest() && !Types.isSimple(state)
-                ? encodeNewest(state, new Purpose(true, expected, checked))
+                ? encodeNewest(state, new Purpose(true, expected, checked, null))
                 : null;
+    }
+
+    /** Writes the newest format, which each release with durable messages reads. */
+    @Override
+    public byte[] encodeDurable(
+            @Nullable Object[] arguments, String receiver, List<Class<?>> ownClasses, Defaults defaults) {
+        try {
+            return encodeNewest(arguments, Purpose.ofDurable(durable.newCheck(receiver, ownClasses, defaults)));
+        } catch (InvalidMessageException e) {
+            throw new InvalidMessageException(Refusals.forDurable(String.valueOf(e.getMessage())), e.getCause());
+        }
+    }
+
+    @Override
+    public void checkEvent(Type event, String receiver, Defaults defaults) {
+        durable.checkEvent(event, receiver, defaults);
     }
 
     private byte[] encodeNewest(Object value, Purpose purpose) {
@@ -236,7 +257,7 @@ public final class DefaultCodec implements StateCodec, SavedClasses {
         if (!inspected.add(child.getClass())) {
             return null;
         }
-        StateInspection inspection = new StateInspection(graphs.ways);
+        StateInspection inspection = new StateInspection(graphs.ways, type -> null);
         String problem = inspection.problemOf(CapturedState.typeOf(child));
         if (problem != null || !inspection.isInconclusive()) {
             return problem;

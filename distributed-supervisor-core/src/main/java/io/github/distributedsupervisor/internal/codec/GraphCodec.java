@@ -29,15 +29,18 @@ final class GraphCodec implements Copies {
     private final AllowedTypes allowed;
     private final Classes classes;
     final Ways ways;
+    /** For events and durable messages, which can contain {@link WebValues} too. */
+    final Ways durableWays;
     /** Shared by all threads, because a worker is expensive and there may be a thread for each child. */
     private final AtomicReferenceArray<@Nullable Worker> idle = new AtomicReferenceArray<>(KEPT_WORKERS * APART);
 
     GraphCodec(ClassLoader loader, AllowedTypes allowed) {
         this.loader = loader;
-        this.allowed = allowed;
+        this.allowed = allowed.withWebValues();
         Renames renames = new Renames(loader);
         this.ways = new Ways(allowed, renames);
-        this.classes = new Classes(renames, allowed, this);
+        this.durableWays = new Ways(this.allowed, renames);
+        this.classes = new Classes(renames, this.allowed, this);
     }
 
     Classes classes() {
@@ -49,7 +52,9 @@ final class GraphCodec implements Copies {
         if (value == null || Types.isSimple(value)) {
             return value;
         }
-        return decode(encode(value, Purpose.MESSAGE, UNREPORTED), Changes.ofMessage(UNREPORTED))
+        // the value has been read, perhaps from an event, so all that a reader takes must be written
+        Purpose unchecked = Purpose.ofDurable(new DurableCheck(type -> false, this, why -> {}));
+        return decode(encode(value, unchecked, UNREPORTED), Changes.ofMessage(UNREPORTED))
                 .value();
     }
 
@@ -63,7 +68,10 @@ final class GraphCodec implements Copies {
         try {
             return withWorker(worker -> encode(worker, value, purpose, rules));
         } catch (Throwable e) {
-            throw Failures.of("cannot encode " + value.getClass().getTypeName(), e);
+            throw Failures.of(
+                    "cannot encode "
+                            + (purpose.durable() == null ? value.getClass().getTypeName() : "it"),
+                    e);
         }
     }
 
@@ -135,7 +143,7 @@ final class GraphCodec implements Copies {
             if (cause == null || cause.getClass() != ForyException.class) {
                 throw e;
             }
-            Worker fresh = new Worker(loader, allowed, ways, classes);
+            Worker fresh = new Worker(loader, allowed, ways, durableWays, classes);
             T result = work.apply(fresh);
             worker = fresh;
             return result;
@@ -152,7 +160,7 @@ final class GraphCodec implements Copies {
                 return worker;
             }
         }
-        return new Worker(loader, allowed, ways, classes);
+        return new Worker(loader, allowed, ways, durableWays, classes);
     }
 
     /** Each thread begins at a place of its own, so it usually gets the worker that it had. */

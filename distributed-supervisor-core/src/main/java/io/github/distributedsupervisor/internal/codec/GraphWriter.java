@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class GraphWriter implements RefWriter {
 
-    private final Ways ways;
+    private final Ways usualWays;
+    private final Ways durableWays;
     private final WriteContext context;
     private final Nesting nesting = new Nesting();
     private final List<Object> viewed = new ArrayList<>();
@@ -34,9 +35,12 @@ final class GraphWriter implements RefWriter {
     private Set<Class<?>> unusedReplacers = Set.of();
     private boolean mayBeUnreadable;
     private boolean mayChange;
+    private boolean mayLoseFields;
+    private @Nullable DurableCheck durable;
 
-    GraphWriter(Fory fory, Ways ways) {
-        this.ways = ways;
+    GraphWriter(Fory fory, Ways usualWays, Ways durableWays) {
+        this.usualWays = usualWays;
+        this.durableWays = durableWays;
         this.context = new WriteContext(
                 fory.getConfig(), new Generics(), fory.getTypeResolver(), this, new MetaStringWriter());
     }
@@ -46,7 +50,8 @@ final class GraphWriter implements RefWriter {
      *
      * @param byFields the classes whose {@code writeReplace} is left out
      */
-    void write(Object value, MemoryBuffer buffer, Set<Class<?>> byFields) {
+    void write(Object value, MemoryBuffer buffer, Set<Class<?>> byFields, @Nullable DurableCheck check) {
+        durable = check;
         unusedReplacers = byFields;
         context.prepare(buffer, null);
         context.writeRef(value);
@@ -59,6 +64,15 @@ final class GraphWriter implements RefWriter {
     /** Whether the value has a cycle, or a class that serializes itself. */
     boolean mayBeUnreadable() {
         return mayBeUnreadable;
+    }
+
+    /** Whether the {@link DurableCheck} needs a copy. */
+    boolean mayLoseFields() {
+        return mayLoseFields;
+    }
+
+    private Ways ways() {
+        return durable == null ? usualWays : durableWays;
     }
 
     boolean mayChange() {
@@ -93,7 +107,8 @@ final class GraphWriter implements RefWriter {
             return true;
         }
         int id = ids.add(value);
-        Way way = ways.of(value.getClass());
+        mayLoseFields |= durable != null && durable.visit(value);
+        Way way = ways().of(value.getClass());
         mayChange = mayChange || (way.mayChange() && !isProvenEqual(value, way));
         if (way.tag() == Ways.BY_FORY || (value instanceof Class<?> type && type.isPrimitive())) {
             buffer.writeByte(Fory.REF_VALUE_FLAG);
@@ -138,7 +153,7 @@ final class GraphWriter implements RefWriter {
     private void writeTagged(MemoryBuffer buffer, Object value, Way way) {
         Layout layout = way.layout();
         if (value instanceof Class<?> type) {
-            ways.requireAllowed(type);
+            ways().requireAllowed(type);
             writeHead(buffer, Tag.CLASS, type.getName());
         } else if (layout == null) {
             writeJdk(buffer, value, Objects.requireNonNull(way.form()));
@@ -260,5 +275,7 @@ final class GraphWriter implements RefWriter {
         viewed.clear();
         mayBeUnreadable = false;
         mayChange = false;
+        mayLoseFields = false;
+        durable = null;
     }
 }

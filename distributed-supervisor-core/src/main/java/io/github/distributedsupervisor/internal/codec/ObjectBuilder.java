@@ -167,7 +167,10 @@ final class ObjectBuilder {
                 checkCopies(object);
             }
         }
-        return object == null || layout.readResolve == null ? object : resolved(object, layout.readResolve);
+        if (object == null) {
+            return null;
+        }
+        return layout.readResolve == null ? WebValues.resolved(object) : resolved(object, layout.readResolve);
     }
 
     private @Nullable Object resolved(Object read, Method readResolve) {

@@ -110,10 +110,23 @@ public final class Refusals {
 
     /** What to do about a JPA entity or its lazy proxy; null for any other class. */
     public static @Nullable String ofEntity(Class<?> type) {
+        Class<?> entity = entityOf(type);
+        return entity == null ? null : entity.getName() + " is a JPA entity; " + KEEP_THE_ID;
+    }
+
+    /** Removes the advice that only suits a state from an explanation. */
+    static String forDurable(String why) {
+        return why.replace(", or make that field transient", "")
+                .replace(", or move it from the record into a transient field of a class", "")
+                .replace("in the state", "in it");
+    }
+
+    /** Returns the class or its nearest superclass that has {@code @Entity}, or null. */
+    static @Nullable Class<?> entityOf(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             for (Annotation annotation : each.getDeclaredAnnotations()) {
                 if (annotation.annotationType().getName().equals("jakarta.persistence.Entity")) {
-                    return each.getName() + " is a JPA entity; " + KEEP_THE_ID;
+                    return each;
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.codec;
 
-import java.io.Serializable;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,10 +17,14 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks through the declared types of a state for one that cannot be saved, even while its field is still empty. */
+/** Looks through the declared types of a state or event for one that cannot be saved, even while its field is empty. */
 final class StateInspection {
 
     /** The interfaces and abstract classes of the JDK in these packages stand for something that runs or is open. */
@@ -34,11 +38,22 @@ final class StateInspection {
             "java.util.concurrent.",
             "java.util.stream.");
 
+    private static final List<Class<?>> CONTAINERS = List.of(
+            Iterable.class,
+            Map.class,
+            Map.Entry.class,
+            Optional.class,
+            AtomicReference.class,
+            AtomicReferenceArray.class);
+
     private final Ways ways;
+    private final Function<Class<?>, @Nullable String> furtherRule;
     private final Set<Type> seen = new HashSet<>();
     private boolean open;
 
-    StateInspection(Ways ways) {
+    /** Takes a further rule, which returns the problem of a declared class, or null. */
+    StateInspection(Ways ways, Function<Class<?>, @Nullable String> furtherRule) {
+        this.furtherRule = furtherRule;
         this.ways = ways;
     }
 
@@ -54,10 +69,8 @@ final class StateInspection {
             return null;
         }
         if (type instanceof ParameterizedType generic) {
-            // a class of the application need not keep values of its type arguments
-            return Layout.isOfJdk(Types.raw(generic))
-                    ? first(Stream.concat(Stream.of(generic.getRawType()), Stream.of(generic.getActualTypeArguments())))
-                    : problemOf(generic.getRawType());
+            String problem = problemOf(generic.getRawType());
+            return problem != null ? problem : problemOfArguments(generic);
         }
         if (type instanceof GenericArrayType array) {
             return problemOf(array.getGenericComponentType());
@@ -66,8 +79,12 @@ final class StateInspection {
             return problemOf(wildcard.getUpperBounds()[0]);
         }
         Class<?> raw = Types.raw(type);
-        if (raw.isPrimitive() || raw.isArray()) {
+        if (raw.isPrimitive() || raw == Void.class || raw.isArray()) {
             return raw.isArray() ? problemOf(raw.getComponentType()) : null;
+        }
+        String problem = type instanceof Class ? furtherRule.apply(raw) : null;
+        if (problem != null) {
+            return problem;
         }
         // it can have a comparator
         open |= Stream.of(
@@ -81,6 +98,16 @@ final class StateInspection {
         return raw == Object.class || (Modifier.isAbstract(raw.getModifiers()) && !raw.isEnum())
                 ? problemOfAbstract(raw)
                 : problemOfClass(raw);
+    }
+
+    /** Checks the type arguments whose values are kept. An {@code Id<Order>} or a {@code Class<Order>} has no order. */
+    private @Nullable String problemOfArguments(ParameterizedType generic) {
+        Class<?> raw = Types.raw(generic);
+        boolean container = CONTAINERS.stream().anyMatch(each -> each.isAssignableFrom(raw));
+        Type[] parameters = raw.getTypeParameters();
+        return first(IntStream.range(0, parameters.length)
+                .filter(i -> container || seen.contains(parameters[i]))
+                .mapToObj(i -> generic.getActualTypeArguments()[i]));
     }
 
     private @Nullable String first(Stream<? extends Type> types) {
@@ -100,14 +127,17 @@ final class StateInspection {
         if (type.isSealed() && !Layout.isOfJdk(type)) {
             return first(Stream.of(type.getPermittedSubclasses()));
         }
-        if (type != Serializable.class
-                && Layout.isOfJdk(type)
-                && NEVER_DATA.stream().anyMatch(type.getName()::startsWith)) {
+        if (!ways.allows(type) && Layout.isOfJdk(type) && NEVER_DATA.stream().anyMatch(type.getName()::startsWith)) {
             return "a " + type.getName() + " exists on this node only; keep only data in the state, or make that field"
                     + " transient";
         }
         open = true;
-        return Refusals.isOfMoney(type.getName()) && !ways.allows(type) ? Refusals.ofClass(type.getName()) : null;
+        if (!ways.allows(type)) {
+            return Refusals.isOfMoney(type.getName()) ? Refusals.ofClass(type.getName()) : null;
+        }
+        return type.isInterface() || Layout.isOfJdk(type) || Layout.writesItself(type)
+                ? null
+                : problemOfFields(Layout.of(type));
     }
 
     private @Nullable String problemOfClass(Class<?> type) {
@@ -119,16 +149,27 @@ final class StateInspection {
         }
         Layout layout = way.layout();
         open |= way.tag() == Tag.SELF_WRITTEN;
-        if (layout != null && way.tag() == Tag.OBJECT) {
-            for (Layout.Member member : layout.members) {
-                String problem = problemOf(member.field().getGenericType());
-                if (problem != null) {
-                    return problem.startsWith("in the field")
-                            ? problem
-                            : Refusals.inField(type, member.slot().name(), problem);
-                }
+        return layout != null && way.tag() == Tag.OBJECT ? problemOfFields(layout) : null;
+    }
+
+    private @Nullable String problemOfFields(Layout layout) {
+        for (Layout.Member member : layout.members) {
+            String problem = problemOf(member.field().getGenericType());
+            if (problem != null) {
+                return problem.startsWith("in the field")
+                        ? problem
+                        : Refusals.inField(layout.type, member.slot().name(), problem);
             }
         }
-        return null;
+        return problemOfInheritedArguments(layout.type);
+    }
+
+    /** Checks the type arguments of the superclasses from the top down, because a class may pass its own on. */
+    private @Nullable String problemOfInheritedArguments(Class<?> type) {
+        Class<?> parent = type.getSuperclass();
+        String problem = parent == null ? null : problemOfInheritedArguments(parent);
+        return problem == null && type.getGenericSuperclass() instanceof ParameterizedType generic
+                ? problemOfArguments(generic)
+                : problem;
     }
 }

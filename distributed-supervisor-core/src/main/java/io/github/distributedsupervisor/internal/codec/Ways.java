@@ -91,7 +91,7 @@ final class Ways {
         if (Layout.isOfJdk(type) || type.isHidden()) {
             return new Way(BY_FORY, null, null, false, false);
         }
-        if (type.isAnonymousClass()) {
+        if (type.isAnonymousClass() && !WebValues.includes(type.getName())) {
             LOG.warn(
                     "{} is an anonymous class in a message or state. The compiler numbers these, so a later version can"
                             + " take another class for it; give it a name",

@@ -25,10 +25,11 @@ final class Worker {
     private @Nullable GraphReader secondReader;
     private MemoryBuffer buffer = MemoryBuffer.newHeapBuffer(256);
 
-    Worker(ClassLoader loader, AllowedTypes allowed, Ways ways, Classes classes) {
+    Worker(ClassLoader loader, AllowedTypes allowed, Ways ways, Ways durableWays, Classes classes) {
         this.allowed = allowed;
         // a Fory that has read a class writes it with its superclasses, which the next reader may not allow
-        this.writer = new GraphWriter(newFory(ForyMessageCodec.builder(loader, allowed), allowed, classes), ways);
+        this.writer = new GraphWriter(
+                newFory(ForyMessageCodec.builder(loader, allowed), allowed, classes), ways, durableWays);
         this.reader = new GraphReader(newFory(ForyMessageCodec.builder(loader, allowed), allowed, classes), classes);
         this.secondReaders = () -> {
             Fory fory = newFory(
@@ -62,9 +63,10 @@ final class Worker {
             buffer.writerIndex(0);
             buffer.writeByte(GraphCodec.MARK);
             buffer.writeByte(GraphCodec.FORMAT);
-            writer.write(value, buffer, byFields);
+            writer.write(value, buffer, byFields, purpose.durable());
             byte[] bytes = buffer.getBytes(0, buffer.writerIndex());
             boolean readsBack = writer.mayBeUnreadable()
+                    || writer.mayLoseFields()
                     || ((writer.mayChange() || purpose.isState())
                             && !purpose.checked().test(bytes));
             return new Written(bytes, readsBack ? readBack(value, bytes, purpose, rules) : null);
@@ -81,14 +83,23 @@ final class Worker {
             if (problem != null) {
                 throw new Unfit(purpose.isState() ? "the state could not be read again: " + problem : problem);
             }
-            return writer.mayChange() ? compare(value, copy.value()) : null;
+            Difference difference = writer.mayChange() ? compare(value, copy.value()) : null;
+            DurableCheck durable = purpose.durable();
+            if (durable != null) {
+                durable.compare(this::copyOf);
+            }
+            return difference;
         } finally {
             reader.finish();
         }
     }
 
     private @Nullable Difference compare(Object value, @Nullable Object copy) {
-        return new Comparison(allowed, written -> reader.find(writer.idOf(written))).of(value, copy);
+        return new Comparison(allowed, this::copyOf).of(value, copy);
+    }
+
+    private @Nullable Object copyOf(Object written) {
+        return reader.find(writer.idOf(written));
     }
 
     Decoded read(byte[] bytes, Changes changes) {
