@@ -15,7 +15,6 @@ import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.UnsavedFields;
 import io.github.distributedsupervisor.spi.ChildFactory;
-import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import io.github.distributedsupervisor.test.internal.transactions.CommitFaults;
@@ -34,7 +33,7 @@ final class LoneChild implements InstanceMaker {
     final ProbedMessages messages;
     private final ChildSpec spec;
     private final ChildFactory factory;
-    private final MessageCodec codec;
+    private final DefaultCodec codec;
     private final CommitFaults faults = new CommitFaults();
     private final UnsavedFields fields = new UnsavedFields();
     private @Nullable Child child;
@@ -46,7 +45,7 @@ final class LoneChild implements InstanceMaker {
         this.spec = spec;
         this.factory = factory;
         this.codec = new DefaultCodec(type.getClassLoader(), packages);
-        this.messages = new ProbedMessages(codec, time, type);
+        this.messages = new ProbedMessages(codec, time, type, defaults);
         ProbedWorld world = new ProbedWorld(
                 "",
                 time,

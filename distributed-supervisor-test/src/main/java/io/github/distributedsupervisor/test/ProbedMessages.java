@@ -1,17 +1,18 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildSpec;
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.calls.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.MessageContent;
+import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
-import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryTransactions;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
@@ -40,11 +41,13 @@ final class ProbedMessages {
     final MemoryMessages table;
 
     private final List<SentMessage> sent = new ArrayList<>();
-    private final MessageCodec codec;
+    private final DefaultCodec codec;
+    private final Defaults defaults;
     private final Time time;
     private final Class<?> ofChild;
 
-    ProbedMessages(MessageCodec codec, Time time, Class<?> ofChild) {
+    ProbedMessages(DefaultCodec codec, Time time, Class<?> ofChild, Defaults defaults) {
+        this.defaults = defaults;
         this.ofChild = ofChild;
         MessageRows rows = new MessageRows();
         TransactionsWithoutSql transactions = new TransactionsWithoutSql();
@@ -151,7 +154,8 @@ final class ProbedMessages {
                                 method.getName() + " cannot be sent as a durable message, because it has a"
                                         + " result, which nobody would get. Only void methods can");
                     }
-                    send.accept(method, codec.encode(arguments == null ? new Object[0] : arguments));
+                    Object[] values = arguments == null ? new Object[0] : arguments;
+                    send.accept(method, codec.encodeDurable(values, api.getName(), List.of(api, ofChild), defaults));
                     return null;
                 }));
     }

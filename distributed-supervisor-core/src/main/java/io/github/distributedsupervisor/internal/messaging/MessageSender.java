@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.CurrentChild.InTransaction;
+import io.github.distributedsupervisor.internal.support.DurableCodec;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
@@ -28,8 +29,10 @@ import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +128,20 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         send(listener + ":" + DurableListener.ID, method, new Object[] {event}, null);
     }
 
+    @Override
+    public void checkEvents(String listener, Method method) {
+        if (parts.types().codec() instanceof DurableCodec codec) {
+            codec.checkEvent(
+                    method.getGenericParameterTypes()[0],
+                    describeListener(listener),
+                    parts.settings().behaviour().defaults());
+        }
+    }
+
+    private static String describeListener(String name) {
+        return "the durable listener '" + name + "'";
+    }
+
     private <T> T proxy(String type, String id, Class<T> api, boolean creates) {
         String receiver = EntityName.of(type, id);
         requireReceiver(type, api);
@@ -208,7 +225,7 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
                             + " it has a result, which nobody would get. Only void methods can");
         }
         requireSender(receiver);
-        byte[] encoded = encode(receiver, signature, arguments);
+        byte[] encoded = encode(receiver, method, arguments);
         Map<String, String> context = parts.contexts().capture(receiver);
         MessageObserver.Sending sending = observe(receiver, signature);
         try {
@@ -241,19 +258,34 @@ public record MessageSender(SendingNode parts, Duration delay) implements Durabl
         }
     }
 
-    private byte[] encode(String receiver, String signature, @Nullable Object[] arguments) {
+    private byte[] encode(String receiver, Method method, @Nullable Object[] arguments) {
+        String type = MessageTable.typeOf(receiver);
+        DurableListener listener = parts.types().listenerOf(type);
+        String target = listener == null ? "child '" + receiver + "'" : describeListener(type);
+        List<Class<?>> ownClasses = new ArrayList<>(List.of(method.getDeclaringClass()));
+        if (listener == null) {
+            parts.types().classOf(type).ifPresent(ownClasses::add);
+        } else {
+            ownClasses.add(listener.beanClass());
+            ownClasses.add(Objects.requireNonNull(arguments[0]).getClass());
+        }
         byte[] encoded;
         try {
-            encoded = parts.types().codec().encode(arguments);
+            encoded = parts.types().codec() instanceof DurableCodec codec
+                    ? codec.encodeDurable(
+                            arguments,
+                            target,
+                            ownClasses,
+                            parts.settings().behaviour().defaults())
+                    : parts.types().codec().encode(arguments);
             if (arguments.length > 0) {
                 parts.types().codec().decode(encoded); // it is kept, so it must be readable
             }
         } catch (MessageTooLargeException e) {
             throw e;
         } catch (InvalidMessageException e) {
-            throw new InvalidMessageException(
-                    "an argument of " + signature + " cannot be sent to child '" + receiver + "': " + e.getMessage(),
-                    e);
+            String what = listener == null ? "an argument of " + ChildMethods.signatureOf(method) : "the event";
+            throw new InvalidMessageException(what + " cannot be sent to " + target + ": " + e.getMessage(), e);
         }
         return parts.settings().sizeLimits().checkMessage("the arguments", receiver, encoded);
     }

@@ -36,6 +36,9 @@ public interface DurableListener {
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {
         void publish(String listener, Method method, Object event);
+
+        /** Checks the declared types in a listener's events. Warns, or throws an {@code InvalidMessageException}. */
+        void checkEvents(String listener, Method method);
     }
 
     /**

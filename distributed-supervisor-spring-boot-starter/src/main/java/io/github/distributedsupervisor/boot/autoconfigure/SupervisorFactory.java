@@ -235,6 +235,7 @@ class SupervisorFactory {
     List<RunningSupervisor> running() {
         calls.check();
         TransactionalChildren.check(beanFactory, first);
+        beanFactory.getBeanProvider(DurableListeners.class).ifAvailable(DurableListeners::checkEvents);
         List<RunningSupervisor> running = new ArrayList<>();
         beanFactory
                 .getBeansOfType(DistributedSupervisor.class)

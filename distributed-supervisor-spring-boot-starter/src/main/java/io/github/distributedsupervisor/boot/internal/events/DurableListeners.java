@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.boot.internal.transactions.TurnInterceptor;
+import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.events.ListenerType;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
@@ -137,6 +138,28 @@ public final class DurableListeners implements EventListenerFactory, Ordered {
 
     public void publishTo(DistributedSupervisor first) {
         supervisor = first;
+    }
+
+    /** Refuses a listener whose events have a field that cannot be saved. Earlier defaults than v0.6 only warn. */
+    public void checkEvents() {
+        if (supervisor == null) {
+            return;
+        }
+        for (BeanListener listener : all()) {
+            String name = listener.annotation().value();
+            try {
+                publisher(name).checkEvents(name, listener.method());
+            } catch (InvalidMessageException e) {
+                throw listener.refusal(
+                        "takes an event that cannot be saved: " + e.getMessage(),
+                        "Follow that advice, or publish a record with the ids and values that the listener needs.");
+            }
+        }
+    }
+
+    /** Returns the names of each listener, the current one first. */
+    public List<List<String>> names() {
+        return all().stream().map(BeanListener::names).toList();
     }
 
     @Override
