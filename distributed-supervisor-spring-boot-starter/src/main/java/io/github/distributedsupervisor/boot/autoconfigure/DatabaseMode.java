@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.boot.internal.discovery.CompatibleMembers;
 import io.github.distributedsupervisor.boot.internal.discovery.DatabaseDiscovery;
+import io.github.distributedsupervisor.boot.internal.discovery.MissingListeners;
 import io.github.distributedsupervisor.boot.internal.events.DurableListeners;
 import io.github.distributedsupervisor.boot.internal.member.HazelcastConfigs;
 import io.github.distributedsupervisor.boot.internal.member.JoinRefusal;
@@ -19,6 +20,7 @@ import io.github.distributedsupervisor.boot.internal.store.DatabaseKind;
 import io.github.distributedsupervisor.boot.internal.store.ExistingRecords;
 import io.github.distributedsupervisor.boot.internal.store.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
+import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
 import io.github.distributedsupervisor.boot.internal.store.ModeSwitch;
@@ -49,21 +51,35 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
     private final Tables tables;
     private final DatabaseDiscovery discovery;
     private final StoreDatabase database;
+    private final Supplier<List<List<String>>> listenerNames;
+    private final MissingListeners missingListeners;
     private @Nullable DatabaseKind kind;
     private @Nullable RecordPlace records;
 
     DatabaseMode(
-            DataSource dataSource, StoreDatabase database, SupervisorProperties properties, Environment environment) {
+            DataSource dataSource,
+            StoreDatabase database,
+            SupervisorProperties properties,
+            Environment environment,
+            Supplier<List<List<String>>> listenerNames) {
         this.dataSource = dataSource;
         this.database = database;
         this.properties = properties;
         this.environment = environment;
         this.tables = new Tables(properties.store().table());
-        this.discovery = new DatabaseDiscovery(this::members);
+        this.listenerNames = listenerNames;
+        this.missingListeners = new MissingListeners(this::listenerRows, listenerNames);
+        this.discovery = new DatabaseDiscovery(this::members, missingListeners);
     }
 
     MemberTable members(String hazelcastName) {
-        return new MemberTable(database.statements(), tables, clusterName(), hazelcastName, properties.role());
+        return new MemberTable(
+                database.statements(), tables, clusterName(), hazelcastName, properties.role(), listenerRows());
+    }
+
+    private ListenerRows listenerRows() {
+        List<List<String>> hosted = properties.role() == ProcessRole.CLIENT ? List.of() : listenerNames.get();
+        return new ListenerRows(database.statements(), tables, new Owner(clusterName(), properties.name()), hosted);
     }
 
     /** Returns the settings of the store. H2 is for development, so there the implied settings create the tables. */
@@ -152,6 +168,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     ProcessRole.IS_CLIENT + ", but this cluster keeps its records in memory.",
                     "Set distributed-supervisor.cluster.records=database on the nodes first, and then on this client.");
         }
+        if (properties.role() == ProcessRole.CLIENT) {
+            missingListeners.watch();
+        }
         Path locks = LockDirectory.prepare(properties.cluster().lockDirectory());
         TablePlace ofTables = new TablePlace(database.statements(), tables);
         return (hazelcastName, supervisor) -> {
@@ -218,6 +237,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     @Override
     public void close() {
+        missingListeners.close();
         discovery.close();
     }
 }

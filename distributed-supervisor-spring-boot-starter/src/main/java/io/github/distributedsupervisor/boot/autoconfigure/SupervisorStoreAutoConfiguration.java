@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.boot.internal.store.VolatileDatabase;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionManagers;
 import io.github.distributedsupervisor.boot.internal.transactions.TransactionalMethods;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
+import java.util.List;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -81,8 +82,13 @@ class SupervisorStoreAutoConfiguration {
 
     @Bean
     DatabaseMode supervisorDatabaseMode(
-            StoreDatabase database, SupervisorProperties properties, Environment environment) {
-        return new DatabaseMode(dataSource, database, properties, environment);
+            StoreDatabase database,
+            SupervisorProperties properties,
+            Environment environment,
+            ObjectProvider<DurableListeners> provider) {
+        DurableListeners listeners = provider.getIfAvailable();
+        return new DatabaseMode(
+                dataSource, database, properties, environment, listeners == null ? List::of : listeners::names);
     }
 
     @Bean

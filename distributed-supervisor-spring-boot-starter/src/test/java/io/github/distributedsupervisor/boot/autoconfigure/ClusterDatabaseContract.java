@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.ProcessRole;
+import io.github.distributedsupervisor.boot.internal.store.ListenerRows;
 import io.github.distributedsupervisor.boot.internal.store.MemberTable;
+import io.github.distributedsupervisor.boot.internal.store.Owner;
 import io.github.distributedsupervisor.boot.internal.store.Statements;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
@@ -21,6 +23,7 @@ import io.github.distributedsupervisor.internal.store.WriteResult;
 import io.github.distributedsupervisor.spi.StoredChild;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -247,12 +250,13 @@ abstract class ClusterDatabaseContract extends RowTableContract {
         runner().run(context -> {
             Tables tables = new Tables("supervised_child");
             Statements statements = context.getBean(StoreDatabase.class).statements();
-            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
-            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
-            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE);
+            ListenerRows none = new ListenerRows(statements, tables, new Owner(cluster, "default"), List.of());
+            MemberTable me = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
+            MemberTable older = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
+            MemberTable younger = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, none);
             older.announce("older:1");
             younger.announce("younger:1");
-            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE).announce("other:1");
+            new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, none).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");
@@ -273,6 +277,42 @@ abstract class ClusterDatabaseContract extends RowTableContract {
                                     String.class,
                                     cluster))
                     .containsExactlyInAnyOrder("me:1", "older:1");
+        });
+    }
+
+    @Test
+    void listenersCountWhileTheirNodeRunsAndAreDeletedWithIt() {
+        runner().run(context -> {
+            Tables tables = new Tables("supervised_child");
+            Statements statements = context.getBean(StoreDatabase.class).statements();
+            List<List<String>> names = List.of(List.of("mail", "letter"), List.of("audit"));
+            ListenerRows rows = new ListenerRows(statements, tables, new Owner(cluster, cluster), names);
+            MemberTable killed = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows);
+            MemberTable next = new MemberTable(statements, tables, cluster, "new", ProcessRole.NODE, rows);
+            Duration hour = Duration.ofHours(1);
+
+            killed.announce("worker:1");
+            database().sql().update("DELETE FROM supervisor_member WHERE address = 'worker:1'");
+            killed.announce("worker:1");
+            next.removeOutdated("worker:2");
+            assertThat(rows.seenWithin(hour))
+                    .extracting(ListenerRows.Listener::names)
+                    .containsExactlyInAnyOrderElementsOf(names);
+            assertThat(new ListenerRows(statements, tables, new Owner("other", cluster), names).seenWithin(hour))
+                    .isEmpty();
+
+            age("worker:1", "'2' HOUR");
+            assertThat(rows.seenWithin(hour)).isEmpty();
+
+            next.removeOutdated("worker:1");
+            next.announce("worker:1");
+            next.withdraw();
+            assertThat(database()
+                            .sql()
+                            .queryForList(
+                                    "SELECT address FROM supervisor_member WHERE cluster_name = ?",
+                                    "~listeners " + cluster))
+                    .isEmpty();
         });
     }
 

@@ -40,11 +40,13 @@ public final class DatabaseDiscovery implements AutoCloseable {
     private static final String ENABLED = "hazelcast.discovery.enabled";
 
     private final Function<String, MemberTable> tables;
+    private final MissingListeners missing;
     private volatile @Nullable Presence presence;
     private volatile Presence.Search search = Presence.Search.NODES;
 
     /** Takes a function that opens the table for the name of a Hazelcast cluster. */
-    public DatabaseDiscovery(Function<String, MemberTable> tables) {
+    public DatabaseDiscovery(Function<String, MemberTable> tables, MissingListeners missing) {
+        this.missing = missing;
         this.tables = tables;
     }
 
@@ -71,7 +73,7 @@ public final class DatabaseDiscovery implements AutoCloseable {
         config.addListenerConfig(new ListenerConfig(new Merges()));
         join.getDiscoveryConfig().setDiscoveryServiceProvider(settings -> {
             Address address = settings.getDiscoveryNode().getPrivateAddress();
-            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> search);
+            Presence made = new Presence(tables.apply(config.getClusterName()), address, () -> search, missing);
             presence = made;
             return made;
         });

@@ -43,6 +43,7 @@ final class Presence implements DiscoveryService {
     private final MemberTable table;
     private final String address;
     private final Supplier<Search> search;
+    private final MissingListeners missing;
     private final Thread thread = new Thread(this::keep, "distributed-supervisor-discovery");
 
     private volatile List<DiscoveryNode> others = List.of();
@@ -54,7 +55,11 @@ final class Presence implements DiscoveryService {
     private final LiveMembers clients = new LiveMembers();
     private volatile List<String> running = List.of();
 
-    Presence(MemberTable table, Address address, Supplier<Search> search) {
+    /** The running nodes whose listeners have been compared with those of this process. */
+    private List<String> compared = List.of();
+
+    Presence(MemberTable table, Address address, Supplier<Search> search, MissingListeners missing) {
+        this.missing = missing;
         this.table = table;
         this.address = address.getHost() + ":" + address.getPort();
         this.search = search;
@@ -150,6 +155,9 @@ final class Presence implements DiscoveryService {
         others = nodesAt(members.joinable());
         withClients = Stream.concat(others.stream(), nodesAt(clients.running()).stream())
                 .toList();
+        if (compared.containsAll(running) || missing.check()) {
+            compared = running;
+        }
     }
 
     private static List<DiscoveryNode> nodesAt(List<String> addresses) {

@@ -38,9 +38,17 @@ public final class MemberTable {
     private final String hazelcastName;
     private final String process;
     private final String ownName;
+    private final ListenerRows listeners;
 
     /** Does not connect yet. */
-    public MemberTable(Statements statements, Tables tables, String cluster, String hazelcastName, ProcessRole role) {
+    public MemberTable(
+            Statements statements,
+            Tables tables,
+            String cluster,
+            String hazelcastName,
+            ProcessRole role,
+            ListenerRows listeners) {
+        this.listeners = listeners;
         String suffix = role == ProcessRole.CLIENT ? OF_CLIENT : "";
         this.process = UUID.randomUUID() + READS_11 + suffix;
         this.ownName = hazelcastName + suffix;
@@ -57,9 +65,13 @@ public final class MemberTable {
         if (runner.touch("UPDATE " + table + " SET seen_at = " + now + OWN, cluster, process)) {
             return true;
         }
+        listeners.withdraw(process); // they may have outlived the row
+        List<List<String>> rows = new ArrayList<>(listeners.rowsOf(process));
+        rows.add(List.of(cluster, process, ownName, address));
         String sql = "INSERT INTO " + table + " (cluster_name, process_id, hazelcast_name, address, seen_at)"
-                + " VALUES (?, ?, ?, ?, " + now + ")" + dialect.unlessPresent("cluster_name, process_id");
-        runner.write(sql, cluster, process, ownName, address);
+                + " VALUES " + Sql.repeated("(?, ?, ?, ?, " + now + ")", rows.size())
+                + dialect.unlessPresent("cluster_name, process_id");
+        runner.write(sql, rows);
         return false;
     }
 
@@ -71,6 +83,7 @@ public final class MemberTable {
         String sql = "DELETE FROM " + table + OF_CLUSTER + " AND process_id <> ? AND (address = ? OR seen_at < " + now
                 + " - INTERVAL '1' DAY)";
         runner.touch(sql, cluster, process, address);
+        listeners.removeOrphans();
     }
 
     /** The row of a member, and its age by the clock of the database. */
@@ -124,5 +137,6 @@ public final class MemberTable {
     /** Deletes the row of this member. */
     public void withdraw() {
         runner.touch("DELETE FROM " + table + OWN, cluster, process);
+        listeners.withdraw(process);
     }
 }
