@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>An exception rolls back all that its method has changed, unless Spring's rules commit the transaction of that method.
  *   <li>An exception that the interface declares, or that has an HTTP status from 400 to 499, reaches the caller as itself, and
- *       is no crash.
+ *       is no crash. With {@link Defaults#V0_6}, this holds for other exceptions too, which leave a request key free.
  *   <li>A method of a transactional entity fails if it writes SQL without {@code @Transactional}. This is not
  *       noticed if it uses the {@code DataSource} directly, or a template on it that is not a bean.
  * </ul>
@@ -57,6 +57,7 @@ public @interface SupervisedEntity {
 
     /**
      * Further unchecked exceptions that reach the caller as themselves, and are no crashes. Subclasses are included.
+     * They use up a request key, end a reminder, and set a durable message aside.
      *
      * @return none by default
      */

@@ -84,7 +84,7 @@ abstract class ListenerContract extends EntityContract {
         assertThat(atOnce).hasSize(4).containsOnly(Thread.currentThread().getName());
         assertThatThrownBy(() -> publish(0, new Letter(id, "", new Thread())))
                 .isInstanceOf(InvalidMessageException.class)
-                .hasMessageContaining("mail:events");
+                .hasMessageContaining("durable listener 'mail'");
     }
 
     @Test

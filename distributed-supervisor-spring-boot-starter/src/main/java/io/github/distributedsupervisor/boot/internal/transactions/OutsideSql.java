@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.WriteProbe;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
@@ -246,7 +247,17 @@ final class OutsideSql {
             watch.refused().set(refusal);
             throw refusal;
         }
-        if (watch != null && reported.add(watch.method())) {
+        if (watch == null || !reported.add(watch.method())) {
+            return;
+        }
+        if (CurrentChild.isListener()) {
+            LOGGER.warn(
+                    "The {} has written to a database {}, from {}. That SQL is not atomic with the listener's own"
+                            + " transaction, so a retry writes it again. This is logged only once.",
+                    CurrentChild.describe(watch.child()),
+                    how,
+                    watch.method());
+        } else {
             LOGGER.warn(
                     "The transactional child '{}' has written to a database {}, from {}. That SQL is not atomic with the"
                             + " child's state: after a crash it can be there without the state, or twice. {}. This is logged only once.",
