@@ -99,12 +99,17 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
                     && (isInAnswers(failure) || (isChecked(failure) && !(failure instanceof InterruptedException)));
         }
         if (attempt.work() == WorkKind.RUN && containsFailures()) {
-            return failure instanceof ChildReplyException || isInAnswers(failure);
+            return endsRun(failure);
         }
         boolean ofAnotherSystem = attempt.work() == WorkKind.MESSAGE
                 && has(Defaults.V0_6)
                 && !calls.writer().classes().isOfApplication(failure.getClass().getName());
         return (isChecked(failure) && !ofAnotherSystem) || isListed(failure) || isDeclared(attempt.method(), failure);
+    }
+
+    /** Whether an exception ends the reminder of an entity, instead of causing a retry. */
+    boolean endsRun(Throwable failure) {
+        return failure instanceof ChildReplyException || isInAnswers(failure);
     }
 
     private static boolean isChecked(Throwable failure) {

@@ -96,10 +96,16 @@ final class TurnEnds {
     /** Finds the failure of a method that has returned; null when there is none. */
     private @Nullable Throwable hiddenFailureOf(Work work) {
         Throwable ofCommit = commits.swallowed();
-        boolean unfinished = ending.wasInterrupted()
-                && work.kind().isStored()
-                && (rules().subject() == Subject.JOB || rules().has(Defaults.V0_6));
-        return ofCommit == null && unfinished ? new WorkInterruptedException() : ofCommit;
+        return ofCommit == null && work.kind().isStored() && isUnfinished() ? new WorkInterruptedException() : ofCommit;
+    }
+
+    private boolean isUnfinished() {
+        return ending.wasInterrupted() && (rules().subject() == Subject.JOB || rules().has(Defaults.V0_6));
+    }
+
+    /** See {@code CurrentChild.Retry}. Can be called on any thread. */
+    boolean retriesRun(@Nullable Throwable failure) {
+        return isUnfinished() || (failure != null && rules().containsFailures() && !rules().endsRun(failure));
     }
 
     /** A state that cannot be captured ends the instance, whatever the application has listed. */

@@ -346,6 +346,9 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     private synchronized List<StoredMessage> awaitMethods(boolean atOnce) {
+        if (stage == Stage.OPEN && move != null) {
+            move.run(); // it learns that another stop has come first
+        }
         change(() -> stage = Stage.FINISHING);
         methods.close();
         boolean interrupts = atOnce;

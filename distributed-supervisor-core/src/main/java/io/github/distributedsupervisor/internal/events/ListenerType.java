@@ -26,8 +26,8 @@ public record ListenerType(
 
     private static final Duration IDLE = Duration.ofMinutes(10);
 
-    /** A listener often waits for another system in its transaction, and holds no row of the library meanwhile. */
-    private static final Duration IDLE_TRANSACTION = Duration.ofMinutes(10);
+    /** A listener often waits for another system in its transaction. But a lost node keeps its locks for so long. */
+    private static final Duration IDLE_TRANSACTION = Duration.ofMinutes(5);
 
     /** The time after which the database ends an idle transaction, and so frees the locks of a hanging method. */
     Duration idleLimit() {

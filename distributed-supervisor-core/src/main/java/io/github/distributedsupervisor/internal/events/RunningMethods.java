@@ -17,6 +17,8 @@ final class RunningMethods {
         TIMEOUT
     }
 
+    private static final Duration REPEAT = Duration.ofSeconds(2);
+
     private final ListenerParts parts;
 
     // guarded by this object; the oldest call comes first
@@ -55,9 +57,19 @@ final class RunningMethods {
         calls.add(call);
         Duration timeout = parts.type().timeout();
         if (timeout != null) {
-            call.limit = parts.services().timer().after(timeout, () -> interrupt(call, Interruption.TIMEOUT), () -> {});
+            timeOutAfter(timeout, call);
         }
         return call;
+    }
+
+    /** Interrupts a call from that time on, again and again, because its loop may catch each failure. */
+    private synchronized void timeOutAfter(Duration delay, Call call) {
+        if (calls.contains(call)) {
+            call.limit = parts.services().timer().after(delay.toMillis(), () -> {
+                interrupt(call, Interruption.TIMEOUT);
+                timeOutAfter(REPEAT, call);
+            });
+        }
     }
 
     /** Ends a call, so that no interruption reaches the next work of its thread. */

@@ -92,6 +92,9 @@ public final class ChildStops {
             // a job does not stay: no request needs it, and its successor may wait for its end
             replyTo.accept(NodeReply.RETRY);
         } else if (child.leaving()) {
+            if (insist && child.process().isListener()) {
+                child.process().giveUpStop(); // the move of a busy listener would keep this request out for ever
+            }
             replyTo.accept(NodeReply.RETRY);
         } else if (child.settled()) {
             letOthersPassIfBusy(child);

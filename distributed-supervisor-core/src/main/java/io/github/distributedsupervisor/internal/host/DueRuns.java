@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -129,9 +130,24 @@ public final class DueRuns {
     void changed(HostedChild child, boolean runEnded) {
         child.inRun = runEnded ? null : child.inRun;
         if (!child.retries.isEmpty()) {
+            if (child.is(HostedChild.Stage.STARTING)) {
+                keepBackOffs(child);
+            }
             child.retries.keySet().retainAll(Set.copyOf(child.record().spec().runs()));
         }
         setAlarm(child);
+    }
+
+    /** Keeps the back-off of each reminder that {@code onStart} has set again after its rollback. */
+    private static void keepBackOffs(HostedChild child) {
+        Map<String, HostedChild.RunRetry> byName = new HashMap<>();
+        child.retries.forEach((run, retry) -> byName.put(run.name(), retry));
+        for (PlannedRun run : child.record().spec().runs()) {
+            HostedChild.RunRetry retry = byName.get(run.name());
+            if (retry != null) {
+                child.retries.put(run, new HostedChild.RunRetry(retry.failures(), Math.max(retry.at(), run.next())));
+            }
+        }
     }
 
     /** Removes the alarm of a child. */

@@ -9,8 +9,13 @@ import java.util.function.IntSupplier;
  */
 public record ConnectionPool(int size, IntSupplier inUse) {
 
-    /** For a pool that tells nothing. It has HikariCP's default size. */
-    public static final ConnectionPool UNKNOWN = new ConnectionPool(10, () -> 0);
+    /** For a pool that tells nothing. It has HikariCP's default size, and counts as half used. */
+    public static final ConnectionPool UNKNOWN = new ConnectionPool(10, () -> 5);
+
+    /** Whether at most a quarter of the pool is borrowed. */
+    boolean isIdle() {
+        return inUse.getAsInt() <= size / 4;
+    }
 
     /** Whether a quarter of the pool would stay free if one more connection were borrowed. */
     boolean hasRoom() {

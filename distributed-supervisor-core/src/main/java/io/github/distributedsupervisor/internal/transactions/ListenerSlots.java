@@ -6,18 +6,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the attempts of all listeners of a node, because each may borrow a connection that a request needs. There is a
- * slot for every second connection. A fixed bound would let a few hanging attempts stop all listeners, so a slow
- * attempt gives up its slot while the pool has room. Any thread.
+ * slot for every second connection. A fixed bound would let a few hanging attempts stop all listeners, so attempts
+ * give up their slots while the pool has room: all if it is idle, and otherwise one slow attempt at a time. Any thread.
  */
 public final class ListenerSlots {
 
     private static final long SLOW_MILLIS = 250;
 
-    /** One slot is freed at a time, so that the pool shows the effect before the next. */
+    /** The time in which an attempt that begins with a query shows in the pool. */
     private static final long CHECK_MILLIS = 50;
 
     private final ConnectionPool pool;
@@ -34,7 +33,9 @@ public final class ListenerSlots {
         this.pool = pool;
         this.timer = timer;
         this.time = time;
-        this.permits = new Permits(Math.max(1, pool.size() / 2));
+        int shared = Math.max(1, pool.size() / 2);
+        int reserve = pool.size() - shared > 1 ? 1 : 0; // for a listener that has none
+        this.permits = new Permits(new AdmissionRule.Limits(shared, any -> shared, any -> reserve));
     }
 
     /** Asks for a slot. If it is not granted at once, the timer runs the action when it is. */
@@ -64,18 +65,21 @@ public final class ListenerSlots {
     private synchronized void check() {
         checkIsPlanned = false;
         planCheck();
-        Slot slow = oldestSlow();
-        if (slow != null && !waiting.isEmpty() && pool.hasRoom()) {
-            slow.release();
+        if (pool.isIdle()) {
+            free(CHECK_MILLIS, Integer.MAX_VALUE);
+        } else if (pool.hasRoom()) {
+            free(SLOW_MILLIS, 1);
         }
     }
 
-    private @Nullable Slot oldestSlow() {
-        return heldSince.entrySet().stream()
-                .findFirst()
-                .filter(oldest -> time.millis() - oldest.getValue() >= SLOW_MILLIS)
+    private void free(long heldMillis, int count) {
+        long now = time.millis();
+        heldSince.entrySet().stream()
+                .filter(each -> now - each.getValue() >= heldMillis)
+                .limit(count)
                 .map(Map.Entry::getKey)
-                .orElse(null);
+                .toList()
+                .forEach(Slot::release);
     }
 
     /** The permission to begin one attempt. */

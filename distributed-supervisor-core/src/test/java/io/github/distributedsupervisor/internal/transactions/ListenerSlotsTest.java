@@ -26,11 +26,15 @@ class ListenerSlotsTest implements Time {
         return millis();
     }
 
-    private void requestFifty(IntSupplier connectionsInUse) {
-        ListenerSlots slots = new ListenerSlots(
+    private ListenerSlots slots(IntSupplier connectionsInUse) {
+        return new ListenerSlots(
                 new ConnectionPool(10, connectionsInUse),
                 RecordedTimers.to((delay, action) -> planned.add(action)),
                 this);
+    }
+
+    private void requestFifty(IntSupplier connectionsInUse) {
+        ListenerSlots slots = slots(connectionsInUse);
         IntStream.range(0, 50).forEach(i -> requests.add(slots.request("listener-" + i, () -> {})));
     }
 
@@ -52,7 +56,7 @@ class ListenerSlotsTest implements Time {
         requestFifty(this::granted);
 
         pass(200);
-        assertThat(granted()).isEqualTo(5);
+        assertThat(granted()).isEqualTo(6);
         pass(60_000);
         assertThat(granted()).isEqualTo(7);
     }
@@ -61,10 +65,20 @@ class ListenerSlotsTest implements Time {
     void attemptsThatHangWithoutAConnectionKeepNobodyOut() {
         requestFifty(() -> 0);
 
-        pass(3_000);
+        pass(500);
 
         assertThat(granted()).isEqualTo(50);
         assertThat(planned).isEmpty();
+    }
+
+    @Test
+    void twoListenersThatHangWithConnectionsLeaveASlotToAThird() {
+        ListenerSlots slots = slots(this::granted);
+        IntStream.range(0, 8).forEach(i -> requests.add(slots.request("hanging-" + i % 2, () -> {})));
+
+        pass(60_000);
+
+        assertThat(slots.request("mail", () -> {}).isGranted()).isTrue();
     }
 
     @Test
@@ -74,7 +88,7 @@ class ListenerSlotsTest implements Time {
         requests.get(0).release();
         requests.get(0).release();
 
-        assertThat(requests.subList(5, 7))
+        assertThat(requests.subList(6, 8))
                 .extracting(ListenerSlots.Slot::isGranted)
                 .containsExactly(true, false);
     }

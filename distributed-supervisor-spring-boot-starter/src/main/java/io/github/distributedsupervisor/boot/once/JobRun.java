@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
@@ -20,6 +21,7 @@ final class JobRun {
     private final ScheduledRun due;
     private final BooleanSupplier mayBegin;
     private final Thread owner = Thread.currentThread();
+    private final CurrentChild.Retry retry = CurrentChild.retry();
     private volatile @Nullable Throwable failure;
     private volatile boolean reported;
     private volatile boolean interrupted;
@@ -52,7 +54,7 @@ final class JobRun {
 
     /** Fails an interrupted run, whose method may have cleared the flag, and returned or thrown any exception. */
     void requireFinished() {
-        if (interrupted) {
+        if (interrupted || retry.follows(null)) {
             throw new UndeclaredThrowableException(new WorkInterruptedException());
         }
     }

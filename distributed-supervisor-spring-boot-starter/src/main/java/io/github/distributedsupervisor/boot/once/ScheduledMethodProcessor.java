@@ -57,6 +57,7 @@ final class ScheduledMethodProcessor extends ScheduledAnnotationBeanPostProcesso
         if (once != null) {
             beans().requireKnown(method, bean);
             AsyncJobInterceptor.addTo(bean);
+            InterruptedRunAdvisor.addTo(bean);
             if (once.transactional()) {
                 TurnInterceptor.addTo(bean);
             }

@@ -29,14 +29,6 @@ final class ScheduledTransaction extends ScheduledJob implements TransactionalJo
     }
 
     @Override
-    public void requireFinished() {
-        JobRun run = JobRun.current();
-        if (run != null) {
-            run.requireFinished();
-        }
-    }
-
-    @Override
     public boolean wasInterrupted(Throwable failure) {
         JobRun run = JobRun.current();
         return Thread.currentThread().isInterrupted() || (run != null && run.isRepeatedAfter(failure));

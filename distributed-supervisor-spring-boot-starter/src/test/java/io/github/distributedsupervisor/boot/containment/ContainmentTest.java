@@ -60,8 +60,9 @@ class ContainmentTest extends ListenerCases {
 
     @Test
     void workThatSwallowsTheInterruptionOfAStopRollsBackAndRunsAgain() throws Exception {
-        List<String> inTransaction = List.of("required", "transactional-message", "reminder", "transactional-job");
-        List<String> all = Stream.concat(inTransaction.stream(), Stream.of("plain", "plain-message", "plain-job"))
+        List<String> inTransaction =
+                List.of("required", "transactional-message", "reminder", "plain-job", "transactional-job");
+        List<String> all = Stream.concat(inTransaction.stream(), Stream.of("plain", "plain-message"))
                 .toList();
         Set<String> begun = ConcurrentHashMap.newKeySet();
         List<String> finished = new CopyOnWriteArrayList<>();

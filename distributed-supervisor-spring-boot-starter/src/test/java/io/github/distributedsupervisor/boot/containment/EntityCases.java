@@ -13,8 +13,10 @@ import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +121,23 @@ abstract class EntityCases extends RunningPlant {
         assertThat(rows()).isOne();
         assertThat(cluster.supervisor(0).whereis("machine:" + id).orElseThrow().restarts())
                 .isZero();
+    }
+
+    @Test
+    void aReminderThatEachInstanceSetsAgainKeepsItsBackOffAndSpringsTransactionRollsBack() {
+        List<Long> attemptsAt = new CopyOnWriteArrayList<>();
+        IntSupplier poller = cluster.supervisor(0).entity(IntSupplier.class, step(() -> {
+            insert();
+            attemptsAt.add(System.nanoTime());
+            if (attemptsAt.size() < 5) {
+                throw new IOException("down");
+            }
+        }));
+
+        await().until(() -> poller.getAsInt() == 1);
+
+        assertThat(rows()).isOne();
+        assertThat(Duration.ofNanos(attemptsAt.get(4) - attemptsAt.get(3))).isGreaterThan(Duration.ofMillis(700));
     }
 
     @Test

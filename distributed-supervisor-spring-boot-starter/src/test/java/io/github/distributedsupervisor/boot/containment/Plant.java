@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.containment;
 
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.hibernate.collection.spi.PersistentBag;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
@@ -138,6 +140,32 @@ class Plant {
         }
     }
 
+    /** Spring commits its SQL apart from its state. Each instance sets a reminder that runs the step in its id. */
+    @SupervisedEntity(value = "poller", transactional = false)
+    static class Poller extends EntityChild<Integer> implements IntSupplier {
+
+        Poller() {
+            super(0);
+        }
+
+        @Override
+        public void onStart(ChildContext context) {
+            context.remind("poll", context.now());
+        }
+
+        @Override
+        @Transactional
+        public void onSchedule(Due due) throws Exception {
+            setState(state() + 1);
+            run(id());
+        }
+
+        @Override
+        public int getAsInt() {
+            return state();
+        }
+    }
+
     record Task(String listener, String step) {}
 
     static class Listeners {
@@ -187,6 +215,7 @@ class Plant {
 
         @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
         @OncePerCluster("plain-job")
+        @Transactional
         void plain() throws Exception {
             run("plain-job");
         }

@@ -192,7 +192,7 @@ final class ChildProxy implements MethodInterceptor {
         call.transaction = transactionOf(invocation, call);
         call.entered = true;
         call.returned = false; // a retry enters again
-        Object result = invocation.proceed();
+        Object result = call.transaction == null ? invocation.proceed() : MethodTransaction.proceed(invocation);
         call.returned = true;
         return result != null && ReactorFailures.canWatch(invocation.getMethod())
                 ? ReactorFailures.watched(result, failure -> call.returned = false)

@@ -1,9 +1,13 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -34,6 +38,21 @@ final class MethodTransaction {
     /** Watches the next attempt of a retried method. The state to go back to is still that before the first. */
     MethodTransaction again() {
         return Objects.requireNonNullElse(watch(() -> child), this);
+    }
+
+    /** Calls a method in its transaction, which rolls back if the method is a run that is going to be retried. */
+    static @Nullable Object proceed(MethodInvocation call) throws Throwable {
+        Throwable failure = null;
+        try {
+            return call.proceed();
+        } catch (Throwable e) {
+            failure = e;
+            throw e;
+        } finally {
+            if (CurrentChild.retry().follows(failure)) {
+                WithTransactions.setRollbackOnly();
+            }
+        }
     }
 
     boolean hasCommitted() {
@@ -78,6 +97,14 @@ final class MethodTransaction {
             return TransactionSynchronizationManager.isActualTransactionActive()
                     && TransactionSynchronizationManager.isSynchronizationActive()
                     && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        }
+
+        static void setRollbackOnly() {
+            try {
+                TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+            } catch (NoTransactionException e) {
+                // an aspect of the application has begun the transaction, and decides on it
+            }
         }
 
         /** Not with {@code afterCommit}, which is skipped when that of another synchronization fails. */

@@ -12,9 +12,6 @@ public interface TransactionalJob {
     /** Called when the method has ended, so that the time of the next run commits with its SQL. */
     void planNextRun();
 
-    /** Throws an exception if the library has interrupted the method that has just returned. */
-    void requireFinished();
-
     /** Whether an exception of the method means that the run is repeated, so that it must not commit. */
     boolean wasInterrupted(Throwable failure);
 }

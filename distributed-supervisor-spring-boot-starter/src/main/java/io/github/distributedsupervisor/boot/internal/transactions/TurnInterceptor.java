@@ -130,9 +130,7 @@ public final class TurnInterceptor implements MethodInterceptor {
             throws Throwable {
         Transactions.Scope withNextRun = method -> scope.around(() -> {
             try {
-                Object result = method.run();
-                job.requireFinished();
-                return result;
+                return method.run();
             } catch (Throwable e) {
                 if (job.wasInterrupted(e)) {
                     TurnTransaction.currentStatus().setRollbackOnly();
