@@ -385,7 +385,7 @@ public final class DefaultSupervisor implements DistributedSupervisor {
     @Override
     public SupervisorStatistics statistics() {
         return new SupervisorStatistics(
-                parts.host().stuckChildren(),
+                parts.host().stuckChildren().size(),
                 parts.host().abandonedChildren(),
                 parts.messenger().droppedCasts.count()
                         + (parts.messages() == null

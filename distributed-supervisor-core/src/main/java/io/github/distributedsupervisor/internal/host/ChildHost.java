@@ -170,8 +170,9 @@ public class ChildHost implements ProcessOwner {
         }
     }
 
-    public int stuckChildren() {
-        return stuck.count();
+    /** Returns for how many milliseconds each stuck child has been busy, by its name. */
+    public Map<String, Long> stuckChildren() {
+        return stuck.millisByName();
     }
 
     public long abandonedChildren() {

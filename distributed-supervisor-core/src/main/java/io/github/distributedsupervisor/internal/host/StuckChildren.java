@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 /**
  * Finds children of this node that have been busy with one message or method for a long time. Such a child handles no
  * other messages and can neither start nor stop. Its expired messages are removed here. The check visits only
- * the children that had work since the last one. One thread at a time.
+ * the children that had work since the last one. A durable listener counts by its oldest running attempt.
+ * One thread at a time.
  */
 final class StuckChildren {
 
@@ -29,7 +30,7 @@ final class StuckChildren {
     private Set<String> names = new HashSet<>();
 
     private Map<String, Seen> seen = Map.of();
-    private volatile int count;
+    private volatile Map<String, Long> millisByName = Map.of();
 
     /** The step in which a child was seen, and since when. */
     private record Seen(RunningChild process, int step, long sinceMillis, boolean told) {}
@@ -44,7 +45,7 @@ final class StuckChildren {
             names.add(name);
         }
         Map<String, Seen> now = new HashMap<>();
-        int stuck = 0;
+        Map<String, Long> stuck = new HashMap<>();
         for (String name : names) {
             HostedChild child = children.apply(name);
             if (child == null) {
@@ -62,32 +63,49 @@ final class StuckChildren {
             }
             long millis = nowMillis - current.sinceMillis();
             if (millis >= LONG_MILLIS) {
-                stuck++;
-                current = told(child.name, current, millis);
+                stuck.put(child.name, millis);
+                if (!current.told()) {
+                    warn(child, process.currentStack(), millis);
+                    current = new Seen(process, step, current.sinceMillis(), true);
+                }
             }
             now.put(child.name, current);
         }
         names = new HashSet<>(now.keySet());
         seen = now;
-        count = stuck;
+        millisByName = Map.copyOf(stuck);
     }
 
-    private static Seen told(String name, Seen stuck, long millis) {
-        StackTraceElement[] stack = stuck.process().currentStack();
-        if (!stuck.told() && stack.length == 0) {
+    private static void warn(HostedChild child, StackTraceElement[] stack, long millis) {
+        if (child.process().isListener()) {
+            String type = child.record().spec().type();
+            LOG.warn(
+                    "listener '{}' has been handling one event for {} ms. To interrupt and retry such attempts, set"
+                            + " 'timeout' in its @DurableEventListener, or"
+                            + " distributed-supervisor.messages.types.{}.timeout. A socket needs its own read timeout",
+                    type,
+                    millis,
+                    type,
+                    traceOf("listener", stack));
+        } else if (stack.length == 0) {
             LOG.warn(
                     "child '{}' has not completed the answer to a message for {} ms; its other messages wait for that",
-                    name,
+                    child.name,
                     millis);
-        } else if (!stuck.told()) {
-            Exception where = new Exception("stack trace of the child");
-            where.setStackTrace(stack);
-            LOG.warn("child '{}' has been in one of its methods for {} ms", name, millis, where);
+        } else {
+            LOG.warn(
+                    "child '{}' has been in one of its methods for {} ms", child.name, millis, traceOf("child", stack));
         }
-        return new Seen(stuck.process(), stuck.step(), stuck.sinceMillis(), true);
     }
 
-    int count() {
-        return count;
+    private static Exception traceOf(String subject, StackTraceElement[] stack) {
+        Exception where = new Exception("stack trace of the " + subject);
+        where.setStackTrace(stack);
+        return where;
+    }
+
+    /** Returns for how long each stuck child had been busy at the last check. Any thread. */
+    Map<String, Long> millisByName() {
+        return millisByName;
     }
 }

@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.protocol.Envelope;
 import io.github.distributedsupervisor.internal.protocol.Payload;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -93,7 +94,7 @@ class StuckChildrenTest {
 
     private int countAt(long millis) {
         stuck.look(name -> child, millis);
-        return stuck.count();
+        return stuck.millisByName().size();
     }
 
     @Test
@@ -108,11 +109,38 @@ class StuckChildrenTest {
         assertThat(countAt(999 + LONG_MILLIS)).isZero();
         assertThat(countAt(1_000 + LONG_MILLIS)).isOne();
         assertThat(countAt(2_000 + LONG_MILLIS)).isOne();
+        assertThat(stuck.millisByName()).isEqualTo(Map.of("child", 1_000 + LONG_MILLIS));
 
         logger.detachAppender(log);
         assertThat(log.list).singleElement().satisfies(event -> {
             assertThat(event.getFormattedMessage()).contains("'child'", "30000 ms");
             assertThat(ThrowableProxyUtil.asString(event.getThrowableProxy())).contains("Waiting.onStart");
+        });
+    }
+
+    @Test
+    void warningAboutAListenerNamesItAndItsTimeout() {
+        await().until(() -> child.process().currentStep() != 0);
+        RunningChild process = (RunningChild) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {RunningChild.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("isListener") ? true : method.invoke(child.process(), arguments));
+        HostedChild listener = new HostedChild(child.writer, StartReason.FIRST, child.mailbox, process);
+        Logger logger = (Logger) LoggerFactory.getLogger(StuckChildren.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+
+        stuck.look(name -> listener, 0);
+        stuck.look(name -> listener, LONG_MILLIS);
+
+        logger.detachAppender(log);
+        assertThat(log.list).singleElement().satisfies(event -> {
+            assertThat(event.getFormattedMessage())
+                    .contains("listener 'waiting'", "messages.types.waiting.timeout")
+                    .doesNotContain("child");
+            assertThat(event.getThrowableProxy().getMessage()).isEqualTo("stack trace of the listener");
         });
     }
 
