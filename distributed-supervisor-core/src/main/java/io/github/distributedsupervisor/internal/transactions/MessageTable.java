@@ -109,6 +109,12 @@ public interface MessageTable {
     /** By type. */
     Map<String, MessageBacklog> backlog(long now);
 
+    /** Counts the failed messages that will be retried, by type. */
+    Map<String, Long> retrying();
+
+    /** Returns when those of these messages that will be retried are due, by id. There is at least one id. */
+    Map<Long, Long> nextAttempts(List<Long> ids);
+
     /** Of one type, or of all for null. */
     List<StoredMessage> failed(@Nullable String type, Position after, int limit);
 

@@ -161,6 +161,16 @@ record SimulatedMessageTable(Simulation simulation, SimulatedMessages messages, 
     }
 
     @Override
+    public Map<String, Long> retrying() {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
+    public Map<Long, Long> nextAttempts(List<Long> ids) {
+        throw new UnsupportedOperationException("there is no operator");
+    }
+
+    @Override
     public List<StoredMessage> failed(String type, Position after, int limit) {
         throw new UnsupportedOperationException("there is no operator");
     }

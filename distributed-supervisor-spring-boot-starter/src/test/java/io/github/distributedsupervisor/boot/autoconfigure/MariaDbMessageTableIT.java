@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.assertj.core.api.ThrowingConsumer;
@@ -71,6 +73,22 @@ class MariaDbMessageTableIT {
             assertThat(table.releaseDelayed(9)).isFalse();
 
             assertThat(rowsRead() - before).isLessThan(2_000);
+        });
+    }
+
+    @Test
+    void onlyMessagesThatWillBeRetriedHaveANextAttempt() {
+        withTable(table -> {
+            database.sql().execute(insert("a:1", 5, 0));
+            List<StoredMessage> rows = table.next("a:1").messages();
+            List<Long> times = List.of(0L, 77L, MessageFailure.NEVER, MessageFailure.REFUSED);
+            for (int i = 0; i < times.size(); i++) {
+                table.events().putOff(rows.get(i), new MessageFailure(1, times.get(i), "down"), 9);
+            }
+            List<Long> ids = rows.stream().map(StoredMessage::id).toList();
+
+            assertThat(table.retrying()).isEqualTo(Map.of("a", 2L));
+            assertThat(table.nextAttempts(ids)).isEqualTo(Map.of(ids.get(0), 1L, ids.get(1), 77L));
         });
     }
 

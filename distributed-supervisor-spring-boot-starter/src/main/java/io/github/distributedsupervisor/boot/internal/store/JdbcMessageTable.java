@@ -42,6 +42,7 @@ public final class JdbcMessageTable implements MessageTable {
     private static final String RANK = "CASE retry_at WHEN " + MessageFailure.NEVER + " THEN 0 WHEN "
             + MessageFailure.REFUSED + " THEN 2 ELSE 1 END";
     private static final String FAILED = Owner.WHERE + " AND failure IS NOT NULL";
+    private static final String RETRYING = FAILED + " AND retry_at >= 0 AND retry_at < " + MessageFailure.NEVER;
 
     private final Statements statements;
     private final Tables tables;
@@ -318,6 +319,28 @@ public final class JdbcMessageTable implements MessageTable {
                                         row.getLong(4),
                                         Duration.ofMillis(Math.max(0, now - row.getLong(5))))),
                         owner.key())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public Map<String, Long> retrying() {
+        String sql =
+                "SELECT " + TYPE + " AS receiver_type, COUNT(*) FROM " + table + RETRYING + " GROUP BY receiver_type";
+        return numbers(String.class, new Sql(sql, owner.key()));
+    }
+
+    /** Takes the due time of the message for a retry without a delay, which has no time of its own. */
+    @Override
+    public Map<Long, Long> nextAttempts(List<Long> ids) {
+        String sql = "SELECT id, GREATEST(retry_at, due_since) FROM " + table + RETRYING;
+        return numbers(Long.class, new Sql(sql, owner.key()).and(forms.hasId(ids)));
+    }
+
+    private <K> Map<K, Long> numbers(Class<K> key, Sql sql) {
+        return statements
+                .of(Purpose.READ)
+                .query(sql.text(), (row, number) -> Map.entry(row.getObject(1, key), row.getLong(2)), sql.values())
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

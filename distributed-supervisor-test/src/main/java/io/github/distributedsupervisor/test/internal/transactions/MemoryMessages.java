@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.transactions.MessagePolicies;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +119,26 @@ public record MemoryMessages(Supplier<MessageRows> rows, Supplier<Transactions> 
     @Override
     public Map<String, MessageBacklog> backlog(long now) {
         return rows.get().backlog(now);
+    }
+
+    @Override
+    public Map<String, Long> retrying() {
+        return retries()
+                .collect(Collectors.groupingBy(row -> MessageTable.typeOf(row.receiver()), Collectors.counting()));
+    }
+
+    @Override
+    public Map<Long, Long> nextAttempts(List<Long> ids) {
+        return retries()
+                .filter(row -> ids.contains(row.id()))
+                .collect(Collectors.toMap(
+                        StoredMessage::id,
+                        row -> Math.max(Objects.requireNonNull(row.failure()).retryAt(), row.dueSince())));
+    }
+
+    private Stream<StoredMessage> retries() {
+        return failed(null, Position.FIRST, Integer.MAX_VALUE).stream()
+                .filter(row -> Objects.requireNonNull(row.failure()).status() == FailedMessage.Status.RETRYING);
     }
 
     @Override
