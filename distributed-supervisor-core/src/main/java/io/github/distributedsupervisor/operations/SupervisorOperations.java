@@ -269,6 +269,17 @@ public interface SupervisorOperations {
     }
 
     /**
+     * Lists the children and durable listeners that have been in the same method for more than 30 seconds. Nodes that
+     * do not answer in time, or have a release before 0.6.0, are left out.
+     *
+     * @return up to 100 of each node, the longest first
+     * @since 0.6.0
+     */
+    default List<StuckChild> stuckChildren() {
+        return List.of();
+    }
+
+    /**
      * {@linkplain DistributedSupervisor#update Updates} a child to its declaration on this node, or else to the template
      * of its on-demand type.
      *

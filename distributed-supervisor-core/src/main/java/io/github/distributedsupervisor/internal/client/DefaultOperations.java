@@ -39,11 +39,13 @@ import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SpecDifference;
+import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -282,6 +284,14 @@ final class DefaultOperations implements SupervisorOperations {
             DeclarationReplies.differences(reply).forEach(each -> byName.put(each.name(), each));
         }
         return byName.values().stream().limit(DeclarationWatch.MOST_LISTED).toList();
+    }
+
+    @Override
+    public List<StuckChild> stuckChildren() {
+        return gather(new Query.Count(), parts.directory().nodes(), new ArrayList<>()).entrySet().stream()
+                .flatMap(reply -> ChildQueries.stuck(reply.getValue(), reply.getKey()).stream())
+                .sorted(Comparator.comparing(StuckChild::busyFor).reversed().thenComparing(StuckChild::name))
+                .toList();
     }
 
     // ---- actions

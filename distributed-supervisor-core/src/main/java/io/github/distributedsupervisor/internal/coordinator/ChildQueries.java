@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.coordinator;
 
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.decisions.NodeLoss;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.internal.transport.PartitionInternals;
 import io.github.distributedsupervisor.operations.ChildCounts;
 import io.github.distributedsupervisor.operations.ChildReport.MailboxReport;
 import io.github.distributedsupervisor.operations.NodeReport;
+import io.github.distributedsupervisor.operations.StuckChild;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -45,6 +47,10 @@ public final class ChildQueries {
     /** Occurs neither in the ids of nodes nor in the names of children. */
     private static final char SEPARATOR = '/';
 
+    /** Precedes the name of a stuck child in an answer to COUNT. Earlier releases skip it as an unknown status. */
+    private static final String STUCK = "1000:";
+
+    private static final int MAX_STUCK = 100;
     private static final int MOST_NAMED = 1_000;
     private static final long COMPARISON_BYTES = 32 << 20;
     private static final long ENTRY_BYTES = 100;
@@ -117,7 +123,7 @@ public final class ChildQueries {
             if (request instanceof Listing listing) {
                 return list(listing);
             } else if (request instanceof Query.Count) {
-                return NodeReply.collected(encode(host.catalog().counts()), load.next());
+                return NodeReply.collected(encode(host.catalog().counts(), host.stuckChildren()), load.next());
             } else if (request instanceof Query.SleepersChanged sleepers) {
                 context.lookup().sleeping().recountAfter(sleepers.changes());
                 return NodeReply.ok(0);
@@ -201,12 +207,25 @@ public final class ChildQueries {
                 Duration.ofMillis(numbers.getOrDefault(OLDEST_MILLIS, 0L)));
     }
 
-    private static Map<String, Long> encode(ChildCounts counts) {
+    static Map<String, Long> encode(ChildCounts counts, Map<String, Long> stuckMillis) {
         Map<String, Long> numbers = new HashMap<>();
         counts.byType()
                 .forEach((type, byStatus) ->
                         byStatus.forEach((status, count) -> numbers.put(status.ordinal() + ":" + type, count)));
+        stuckMillis.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(MAX_STUCK)
+                .forEach(child -> numbers.put(STUCK + child.getKey(), child.getValue()));
         return numbers;
+    }
+
+    /** Reads the stuck children in a node's answer to COUNT. */
+    public static List<StuckChild> stuck(NodeReply reply, SupervisorNode node) {
+        return reply.incarnations().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(STUCK))
+                .map(entry -> new StuckChild(
+                        entry.getKey().substring(STUCK.length()), node, Duration.ofMillis(entry.getValue())))
+                .toList();
     }
 
     /** Reads an answer to COUNT. */

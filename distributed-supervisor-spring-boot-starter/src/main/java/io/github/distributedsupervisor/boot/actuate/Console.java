@@ -147,6 +147,7 @@ final class Console {
             case "placement" -> tell("explain", request);
             case "history" -> tell("history", request);
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
+            case "stuck" -> found(endpoint.about("children", "stuck", text(request, "supervisor")));
             case "streams" -> streams(request);
             case "messages" ->
                 found(endpoint.about(

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.actuate.HistoryViews.History;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Detail;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Explanation;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Outcome;
+import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Stuck;
 import io.github.distributedsupervisor.boot.actuate.SupervisorViews.Summary;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
@@ -56,6 +57,7 @@ import org.springframework.context.ApplicationEventPublisher;
     Forecast.class,
     Outcome.class,
     SpecDifference.class,
+    Stuck.class,
     MessageViews.Backlog.class
 })
 public final class SupervisorEndpoint {
@@ -179,6 +181,7 @@ public final class SupervisorEndpoint {
      * @param topic {@code explain}: why a child runs on its node, and where it would run if a node were lost.
      *     {@code declarations}, with the subject {@code differences}: the children that differ from their declarations.
      *     {@code messages}, with the subject {@code backlog}: the durable messages that wait or have failed.
+     *     {@code children}, with the subject {@code stuck}: the children and listeners whose method has not returned.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
      *     lost
      * @param subject the name of the child; for {@code nodes}, the id, name or address of the node
@@ -215,6 +218,7 @@ public final class SupervisorEndpoint {
                             : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
+                case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
                 case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found, type, after) : null;
                 case "nodes" ->
                     nodeOf(found, subject)

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.time.Instant;
@@ -97,6 +98,19 @@ public final class SupervisorViews {
                             .distinct()
                             .toList(),
                     events.stream().map(Event::of).toList());
+        }
+    }
+
+    /** A {@link StuckChild}, with a time that scripts can calculate with. */
+    record Stuck(String name, Node node, long busyMillis) {
+
+        static List<Stuck> allOf(SupervisorOperations operations) {
+            return operations.stuckChildren().stream()
+                    .map(child -> new Stuck(
+                            child.name(),
+                            new Node(child.node().id(), child.node().name()),
+                            child.busyFor().toMillis()))
+                    .toList();
         }
     }
 

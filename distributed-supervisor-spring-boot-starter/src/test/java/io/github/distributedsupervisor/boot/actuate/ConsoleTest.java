@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.operations.ChildReport;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.StateNode;
+import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
 import java.io.IOException;
@@ -176,6 +177,11 @@ class ConsoleTest {
                 .bodyJson()
                 .hasPathSatisfying(
                         "$.failures[0].message", text -> text.assertThat().isEqualTo(MARKUP));
+        SupervisorNode node = supervisor.nodes().get(0);
+        when(operations.stuckChildren()).thenReturn(List.of(new StuckChild("room-1", node, Duration.ofSeconds(31))));
+        assertThat(console.get().uri("/supervisor/data/stuck"))
+                .bodyJson()
+                .isLenientlyEqualTo("[{\"name\":\"room-1\",\"busyMillis\":31000}]");
         assertThat(console.get().uri("/supervisor/data/about"))
                 .bodyJson()
                 .isLenientlyEqualTo("{\"supervisors\":[\"rooms\"],\"actions\":false,\"csrf\":null}");
