@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.operations;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and repairs the durable messages of a supervisor. The methods ask the database, except where noted. */
@@ -28,6 +30,16 @@ public interface MessageOperations {
     }
 
     /**
+     * Returns the {@link #recentBacklog} of each type. Does not ask the database.
+     *
+     * @return the numbers for the types that have messages or can receive on this node
+     * @since 0.6.0
+     */
+    default Map<String, MessageBacklog> recentBacklogByType() {
+        return Map.of();
+    }
+
+    /**
      * Lists the messages whose last attempt has failed. Dead letters come first, then those that are repeated.
      *
      * @param limit from 1 to 1,000
@@ -47,6 +59,27 @@ public interface MessageOperations {
      */
     default FailedPage failed(@Nullable String type, @Nullable String cursor, int limit) {
         return new FailedPage(List.of(), null);
+    }
+
+    /**
+     * Tells when failed messages will be tried again.
+     *
+     * @param page the messages
+     * @return the earliest times, which may have passed, by the ids of those messages that will be retried
+     * @since 0.6.0
+     */
+    default Map<Long, Instant> nextAttempts(FailedPage page) {
+        return Map.of();
+    }
+
+    /**
+     * Counts the failed messages that will be retried. A backlog counts them as due.
+     *
+     * @return the numbers for the types that have some
+     * @since 0.6.0
+     */
+    default Map<String, Long> retryingByType() {
+        return Map.of();
     }
 
     /**

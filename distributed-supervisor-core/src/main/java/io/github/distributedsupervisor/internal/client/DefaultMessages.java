@@ -14,10 +14,12 @@ import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.TypeBacklog;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
@@ -55,7 +57,14 @@ record DefaultMessages(MessageSender.Parts parts) implements MessageOperations, 
 
     @Override
     public MessageBacklog recentBacklog() {
-        return parts.office().counts.recent();
+        return MessageCounts.sum(parts.office().counts.recent().values());
+    }
+
+    @Override
+    public Map<String, MessageBacklog> recentBacklogByType() {
+        Map<String, MessageBacklog> byType = new TreeMap<>(parts.office().counts.recent());
+        parts.types().receivers().forEach(type -> byType.putIfAbsent(type, MessageBacklog.NONE));
+        return byType;
     }
 
     @Override
@@ -86,6 +95,21 @@ record DefaultMessages(MessageSender.Parts parts) implements MessageOperations, 
                         .map(row -> parts.office().parts.describe(row, Objects.requireNonNull(row.failure())))
                         .toList(),
                 last == null ? null : last.rank() + "-" + last.id());
+    }
+
+    @Override
+    public Map<Long, Instant> nextAttempts(FailedPage page) {
+        List<Long> ids = page.messages().stream().map(FailedMessage::id).toList();
+        Map<Long, Instant> times = new TreeMap<>();
+        if (!ids.isEmpty()) {
+            ask(() -> parts.table().nextAttempts(ids)).forEach((id, at) -> times.put(id, Instant.ofEpochMilli(at)));
+        }
+        return times;
+    }
+
+    @Override
+    public Map<String, Long> retryingByType() {
+        return ask(parts.table()::retrying, Map.of());
     }
 
     private static MessageTable.Position positionOf(String cursor) {

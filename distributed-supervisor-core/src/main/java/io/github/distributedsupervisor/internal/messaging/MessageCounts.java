@@ -28,15 +28,15 @@ public final class MessageCounts {
 
     private final MessageParts parts;
     private final Set<String> reported = new HashSet<>();
-    private volatile MessageBacklog recent = MessageBacklog.NONE;
+    private volatile Map<String, MessageBacklog> recent = Map.of();
     private long dueAtMillis = Long.MIN_VALUE;
 
     MessageCounts(MessageParts parts) {
         this.parts = parts;
     }
 
-    /** Any thread. */
-    public MessageBacklog recent() {
+    /** Returns the last count of each type that has messages. Any thread. */
+    public Map<String, MessageBacklog> recent() {
         return recent;
     }
 
@@ -53,7 +53,7 @@ public final class MessageCounts {
     }
 
     void noneLeft() {
-        recent = MessageBacklog.NONE;
+        recent = Map.of();
     }
 
     void countIfDue() {
@@ -64,7 +64,7 @@ public final class MessageCounts {
         }
         try {
             Map<String, MessageBacklog> byType = parts.table().backlog(time.epochMillis());
-            recent = sum(byType.values());
+            recent = Map.copyOf(byType);
             reported.retainAll(byType.keySet());
             byType.forEach((type, backlog) -> successorOf(type)
                     .ifPresentOrElse(name -> rename(type, name), () -> reportIfUnknown(type, backlog)));

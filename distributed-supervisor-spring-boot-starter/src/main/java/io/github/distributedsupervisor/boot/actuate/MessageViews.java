@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.TypeBacklog;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,7 @@ final class MessageViews {
      */
     record Backlog(
             long due,
+            long retrying,
             long delayed,
             long deadLetters,
             long refused,
@@ -36,14 +38,22 @@ final class MessageViews {
             @Nullable String next) {}
 
     record OfType(
-            String type, boolean paused, long due, long delayed, long deadLetters, long refused, long oldestDueMillis) {
+            String type,
+            boolean paused,
+            long due,
+            long retrying,
+            long delayed,
+            long deadLetters,
+            long refused,
+            long oldestDueMillis) {
 
-        static OfType of(TypeBacklog type) {
+        static OfType of(TypeBacklog type, Map<String, Long> retrying) {
             MessageBacklog numbers = type.backlog();
             return new OfType(
                     type.type(),
                     type.paused(),
                     numbers.due(),
+                    retrying.getOrDefault(type.type(), 0L),
                     numbers.delayed(),
                     numbers.deadLetters(),
                     numbers.refused(),
@@ -60,7 +70,8 @@ final class MessageViews {
             FailedMessage.Status status,
             int attempts,
             String cause,
-            String dueSince) {}
+            String dueSince,
+            @Nullable String nextAttempt) {}
 
     /** Also for a mock in the tests of an application. */
     static MessageOperations operationsOf(DistributedSupervisor supervisor) {
@@ -70,16 +81,23 @@ final class MessageViews {
     /** The type and the cursor select the failed messages. */
     static Backlog backlogOf(DistributedSupervisor supervisor, @Nullable String type, @Nullable String after) {
         MessageOperations messages = operationsOf(supervisor);
-        List<OfType> types = messages.backlogByType().stream().map(OfType::of).toList();
+        Map<String, Long> retrying = messages.retryingByType();
+        List<OfType> types = messages.backlogByType().stream()
+                .map(each -> OfType.of(each, retrying))
+                .toList();
         FailedPage page = messages.failed(type, after, LISTED);
+        Map<Long, Instant> nextAttempts = messages.nextAttempts(page);
         return new Backlog(
                 types.stream().mapToLong(OfType::due).sum(),
+                types.stream().mapToLong(OfType::retrying).sum(),
                 types.stream().mapToLong(OfType::delayed).sum(),
                 types.stream().mapToLong(OfType::deadLetters).sum(),
                 types.stream().mapToLong(OfType::refused).sum(),
                 types.stream().mapToLong(OfType::oldestDueMillis).max().orElse(0),
                 types,
-                page.messages().stream().map(MessageViews::viewOf).toList(),
+                page.messages().stream()
+                        .map(each -> viewOf(each, nextAttempts.get(each.id())))
+                        .toList(),
                 page.next());
     }
 
@@ -103,7 +121,7 @@ final class MessageViews {
         };
     }
 
-    private static Failed viewOf(FailedMessage message) {
+    private static Failed viewOf(FailedMessage message, @Nullable Instant nextAttempt) {
         return new Failed(
                 Long.toString(message.id()),
                 message.receiver(),
@@ -112,7 +130,8 @@ final class MessageViews {
                 message.status(),
                 message.attempts(),
                 message.cause(),
-                message.dueSince().toString());
+                message.dueSince().toString(),
+                nextAttempt == null ? null : nextAttempt.toString());
     }
 
     /** Has no names and no causes, like the other details. */

@@ -37,6 +37,12 @@ enum SupervisorMeter {
             "messages.oldest",
             Kind.GAUGE,
             "Seconds for which the oldest durable message of the cluster has been due. Take the maximum of all nodes."),
+    MESSAGES_AGE(
+            "messages.age",
+            Kind.GAUGE,
+            "Seconds for which the oldest durable message to a type or listener has been due, including its retries."
+                    + " Each node reports the types that it can receive, for the whole cluster, so take the maximum.",
+            SupervisorMeter.CHILD_TYPE),
     NODES("nodes", Kind.GAUGE, "Nodes that this node sees."),
     ROLE(
             "role",
@@ -80,7 +86,7 @@ enum SupervisorMeter {
     CHILDREN_STUCK(
             "children.stuck",
             Kind.GAUGE,
-            "Children of this node that are in the same method for more than 30 seconds."),
+            "Children and durable listeners of this node that are in the same method for more than 30 seconds."),
     CHILDREN_ABANDONED(
             "children.abandoned", Kind.COUNTER, "Children of this node whose threads run on after they were stopped."),
     STORE_UNSAVED(

@@ -128,7 +128,19 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         states.forEach((state, number) -> SupervisorMeter.MESSAGES_BACKLOG.gauge(
                 registry, messages, each -> number.applyAsDouble(each.recentBacklog()), supervisor.name(), state));
         SupervisorMeter.MESSAGES_OLDEST.gauge(
-                registry, messages, each -> each.recentBacklog().oldestDue().toMillis() / 1_000.0, supervisor.name());
+                registry, messages, each -> ageInSeconds(each.recentBacklog()), supervisor.name());
+        for (String type : messages.recentBacklogByType().keySet()) {
+            SupervisorMeter.MESSAGES_AGE.gauge(
+                    registry,
+                    messages,
+                    each -> ageInSeconds(each.recentBacklogByType().getOrDefault(type, MessageBacklog.NONE)),
+                    supervisor.name(),
+                    type);
+        }
+    }
+
+    private static double ageInSeconds(MessageBacklog backlog) {
+        return backlog.oldestDue().toMillis() / 1_000.0;
     }
 
     private static boolean has(DistributedSupervisor supervisor, NodeRole.Kind kind) {

@@ -10,8 +10,11 @@ import io.github.distributedsupervisor.boot.backlog.Shop.Wallet;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
+import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.TypeBacklog;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -312,6 +315,42 @@ abstract class BadDaysContract extends ShopUnderTest {
         assertThat(mailed).hasSize(7);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mail", "post"})
+    void aMessageOrEventThatWaitsForItsRetryKeepsAgeingAndTellsItsNextAttempt(String type) {
+        providerDoes((node, address) -> {
+            throw RetryLaterException.after(Duration.ofHours(1), "the provider is down");
+        });
+        call("order").depositLater(Duration.ofDays(1), 1);
+
+        if (type.equals("post")) {
+            cluster.node(0).applicationContext().publishEvent(new Shop.Letter(id));
+        } else {
+            mails(type, 1, Duration.ZERO, Mail::send);
+        }
+
+        await().untilAsserted(() -> assertThat(operations.retryingByType()).isEqualTo(Map.of(type, 1L)));
+        FailedPage page = operations.failed(type, null, 1);
+        FailedMessage failed = page.messages().get(0);
+        Instant next = operations.nextAttempts(page).get(failed.id());
+        assertThat(Duration.between(failed.dueSince(), next).toMinutes()).isBetween(59L, 62L);
+        assertThat(operations.backlog()).returns(1L, MessageBacklog::due).returns(1L, MessageBacklog::delayed);
+        double age = operations.backlog().oldestDue().toMillis() / 1_000.0;
+        await().until(() -> ageOf(type) > age && ageOf("order") == 0);
+        providerDoes((node, address) -> {});
+        operations.repeat(failed.id());
+        await().until(() -> ageOf(type) == 0);
+        assertThat(operations.retryingByType()).isEmpty();
+    }
+
+    private double ageOf(String type) {
+        MeterRegistry meters = cluster.node(1).applicationContext().getBean(MeterRegistry.class);
+        return meters.get("distributed.supervisor.messages.age")
+                .tag("child.type", type)
+                .gauge()
+                .value();
+    }
+
     @Test
     void equalFailuresAreLoggedOnceListedInPagesAndRetriedTogether(CapturedOutput log) {
         providerDoes((node, address) -> {
@@ -323,6 +362,8 @@ abstract class BadDaysContract extends ShopUnderTest {
         mails("text-message", failingMails(), Duration.ZERO, Mail::send);
 
         awaitDeadLetters(failingMails() + 1);
+        assertThat(operations.nextAttempts(operations.failed(null, null, 10))).isEmpty();
+        assertThat(operations.retryingByType()).isEmpty();
         assertThat(log.getAll()
                         .lines()
                         .filter(line -> line.contains("no mailbox for") && !line.contains("more failures")))
