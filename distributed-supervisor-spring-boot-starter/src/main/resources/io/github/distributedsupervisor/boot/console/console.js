@@ -3,7 +3,7 @@ import { Problem, act, read } from './api.js';
 import { byId, choose, make, write } from './dom.js';
 import { showChild, showMissing, startDrawer, turnDrawer } from './drawer.js';
 import { failedPage, showMessages } from './messages.js';
-import { showDifferences, showFilters, showHealth, showNews, showNodes, showStatuses } from './overview.js';
+import { showDifferences, showFilters, showHealth, showNews, showNodes, showStatuses, showStuck } from './overview.js';
 import { showRows, startTable } from './table.js';
 import { ACTIONS, TYPE_ACTIONS, forecastText, nodeNews } from './words.js';
 
@@ -21,7 +21,7 @@ let timer = 0;
 let missing = { name: '', at: 0 };
 let past = { of: '', at: 0, events: null };
 let newsAt = 0;
-let deadLetters = 0;
+const work = { backlogs: [], stuck: [] };
 
 /** Asks as long as somebody looks, and less often when the answers take long. */
 async function refresh() {
@@ -68,7 +68,7 @@ async function refreshSummary(signal) {
     }
     throw problem;
   }
-  showHealth({ ...summary, deadLetters });
+  showHealth({ ...summary, ...work });
   showStatuses(summary);
   showNodes(summary, streams, whatIf, about.actions && ((action, target) => change('node', action, target)));
   showFilters(summary);
@@ -87,10 +87,13 @@ async function refreshNews(signal) {
     if (differences) {
       showDifferences(differences, about.actions && ((action, target) => change('child', action, target)));
     }
+    work.stuck = await read('stuck', {}, signal).catch(() => work.stuck);
+    showStuck(work.stuck);
+    showHealth({ ...summary, ...work });
     const messages = await read('messages', failedPage(), signal).catch(() => null);
     if (messages) {
-      deadLetters = messages.deadLetters;
-      showHealth({ ...summary, deadLetters });
+      work.backlogs = messages.types;
+      showHealth({ ...summary, ...work });
       showMessages(messages, about.actions && change, () => {
         newsAt = 0;
         refresh();

@@ -31,11 +31,13 @@ export function showMessages(messages, change, reload) {
   Object.assign(byId('failed-previous'), { disabled: cursors.length === 0, onclick: () => turn(type, cursors.slice(0, -1)) });
   Object.assign(byId('failed-next'), { disabled: !next, onclick: () => turn(type, [...cursors, next]) });
   byId('failed-messages').hidden = failed.length === 0;
-  sync(byId('failed-messages'), failed, (each) => JSON.stringify(each), (each) => showFailed(each, change), () => {});
+  sync(byId('failed-messages'), failed, (each) => JSON.stringify(each), (each) => showFailed(each, change),
+    (element, each) => updateFailed(element, each, types));
 }
 
-function backlogText({ due, delayed, deadLetters, refused, oldestDueMillis }) {
-  const numbers = [[due, 'is due', 'are due'], [delayed, 'is delayed', 'are delayed'],
+function backlogText({ due, retrying, delayed, deadLetters, refused, oldestDueMillis }) {
+  const failing = retrying ? ` (${retrying.toLocaleString('en')} failing)` : '';
+  const numbers = [[due, `is due${failing}`, `are due${failing}`], [delayed, 'is delayed', 'are delayed'],
     [deadLetters, 'is a dead letter', 'are dead letters'], [refused, 'was refused', 'were refused']]
     .filter(([number]) => number > 0).map((each) => count(...each));
   return `${numbers.join(', ') || 'No message waits'}.${due + deadLetters ? ` The oldest has been due for ${duration(oldestDueMillis)}.` : ''}`;
@@ -53,11 +55,11 @@ function showType({ type, paused }, change) {
 }
 
 function updateType(element, each) {
-  element.dataset.tone = each.deadLetters ? 'bad' : each.paused ? 'warn' : 'quiet';
+  element.dataset.tone = each.deadLetters ? 'bad' : each.paused || each.retrying ? 'warn' : 'quiet';
   write(element.querySelector('span'), backlogText(each));
 }
 
-function showFailed({ id, receiver, method, arguments: values, status, attempts, cause }, change) {
+function showFailed({ id, receiver, method, arguments: values, status, attempts, cause, nextAttempt }, change) {
   const [tone, meaning] = STATUSES[status];
   const target = { id, name: `Message ${id} to ${readable(receiver)}` };
   const button = (action, label, style) => make('button',
@@ -74,5 +76,16 @@ function showFailed({ id, receiver, method, arguments: values, status, attempts,
     make('dl', {},
       ...fact('Method', make('code', { title: method }, method.replace(/[\w.$]*[.$]/g, '').replaceAll(',', ', '))),
       ...fact('Arguments', make('code', {}, values)),
-      ...fact('Cause', cause, attempts > 0 && make('small', {}, ` after ${count(attempts, 'attempt', 'attempts')}`))));
+      ...fact('Cause', cause, attempts > 0 && make('small', {}, ` after ${count(attempts, 'attempt', 'attempts')}`)),
+      ...(nextAttempt ? fact('Next attempt', make('time', { datetime: nextAttempt })) : [])));
+}
+
+function updateFailed(element, { receiver, nextAttempt }, types) {
+  if (nextAttempt) {
+    const at = new Date(nextAttempt);
+    const millis = at - Date.now();
+    const due = millis > 0 ? `In ${duration(millis)}, at ${at.toLocaleString()}` : 'Due now';
+    const isPaused = types.some(({ type, paused }) => paused && receiver.startsWith(`${type}:`));
+    write(element.querySelector('time'), isPaused ? `${due}, but its type is paused` : due);
+  }
 }

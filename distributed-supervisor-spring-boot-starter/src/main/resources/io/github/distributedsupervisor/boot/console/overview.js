@@ -1,6 +1,6 @@
 import { address, go, state } from './address.js';
 import { byId, choose, icon, make, swatch, sync, write } from './dom.js';
-import { ACTIONS, STATUSES, children, downtime, newsText, roleText, verdict } from './words.js';
+import { ACTIONS, STATUSES, children, downtime, duration, newsText, readable, roleText, verdict } from './words.js';
 
 const link = (changes, text, attributes) => make('a', { href: address(changes), ...attributes }, text);
 
@@ -47,6 +47,15 @@ export function showStatuses({ statuses }) {
       chip.setAttribute('aria-pressed', state.status === status);
     },
   );
+}
+
+/** Lists the children and listeners whose method has not returned. */
+export function showStuck(stuck) {
+  byId('stuck').hidden = stuck.length === 0;
+  const create = ({ name: child }) => make('li', {},
+    link({ child }, readable(child), { onclick: (event) => follow(event, () => ({ child })) }), make('span'));
+  sync(byId('stuck-children'), stuck, ({ name, node }) => [name, node.id], create, (item, { node, busyMillis }) =>
+    write(item.lastChild, ` has been in one method for at least ${duration(busyMillis)}, on ${node.name}.`));
 }
 
 const streams = (count) => `${count.toLocaleString('en')} ${count === 1 ? 'stream' : 'streams'}`;

@@ -45,8 +45,39 @@ export function roleText({ kind, address, activeNodes, remainingMillis, database
   ].filter(Boolean).join(' ');
 }
 
-/** The health of the cluster in one sentence, and what there is to know about it. */
-export function verdict({ role, lease, unreachable, statuses, children: { total, running }, nodes, deadLetters }) {
+/** Lists up to three names, and counts the others. */
+const some = (names) => new Intl.ListFormat('en-GB')
+  .format(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names);
+
+/** Finds the work that fails or hangs although its children run. Each kind has a verdict, or is false. */
+function workProblems({ backlogs, stuck }) {
+  const ofMessages = (field, describe) => {
+    const types = backlogs.filter((each) => each[field] > 0);
+    const number = types.reduce((sum, each) => sum + each[field], 0);
+    const subject = `${count(number, 'message', 'messages')} to ${some(types.map((each) => each.type))}`;
+    return number > 0 && describe((one, many) => `${subject} ${number === 1 ? one : many}`);
+  };
+  return {
+    dead: ofMessages('deadLetters', (they) => ['bad', 'ill', they('is a dead letter', 'are dead letters'),
+      'A dead letter waits until you retry or discard it, and holds back the later messages of an entity.']),
+    failing: ofMessages('retrying', (they) => ['warn', 'busy', they('is failing', 'are failing'),
+      'Each failed message is listed below, with its cause and its next attempt.']),
+    stuck: stuck.length > 0 && ['warn', 'waits', `${some(stuck.map(({ name }) => readable(name)))} may be stuck`,
+      `A method has not returned for ${duration(stuck[0].busyMillis)}. See the log of ${stuck[0].node.name}.`],
+    refused: ofMessages('refused', (they) => ['warn', 'waits', they('was refused', 'were refused'),
+      'A refused message waits until you retry or discard it, and holds nothing back.']),
+  };
+}
+
+/** The health of the cluster in one sentence, and what there is to know about it. No problem hides failing work. */
+export function verdict(summary) {
+  const work = workProblems(summary);
+  const [tone, symbol, text, reason] = mostSerious(summary, work);
+  const others = Object.values(work).filter(Boolean).map(([, , other]) => other).filter((other) => other !== text);
+  return [tone, symbol, text, others.length ? `${reason} Also, ${others.join('; ')}.` : reason];
+}
+
+function mostSerious({ role, lease, unreachable, statuses, children: { total, running }, nodes }, work) {
   const of = (status) => statuses[status] ?? 0;
   const away = nodes.filter((node) => node.draining).map((node) => node.name);
   const where = `on ${count(nodes.length, 'node', 'nodes')}${away.length ? `. ${away.join(', ')} ${away.length === 1 ? 'takes' : 'take'} no children` : ''}`;
@@ -62,9 +93,9 @@ export function verdict({ role, lease, unreachable, statuses, children: { total,
     const text = of('QUARANTINED') ? are(of('QUARANTINED'), 'quarantined') : are(of('UNREADABLE'), 'unreadable');
     return ['bad', 'ill', text, `${running.toLocaleString('en')} of ${total.toLocaleString('en')} run ${where}.${silent}`];
   }
-  if (deadLetters > 0) {
-    return ['bad', 'ill', count(deadLetters, 'durable message is a dead letter', 'durable messages are dead letters'),
-      `A dead letter waits until you retry or discard it, and holds back the later messages of an entity.${silent}`];
+  if (work.dead) {
+    const [tone, symbol, text, reason] = work.dead;
+    return [tone, symbol, text, `${reason}${silent}`];
   }
   if (unreachable.length > 0) {
     return ['warn', 'waits', `${unreachable.join(', ')} did not answer`, 'What runs there is missing on this page.'];
@@ -72,8 +103,14 @@ export function verdict({ role, lease, unreachable, statuses, children: { total,
   if (role?.databaseProblem) {
     return ['warn', 'waits', 'This node does not reach the database', sentence(role.reason)];
   }
+  if (work.failing || work.stuck) {
+    return work.failing || work.stuck;
+  }
   if (late > 0) {
     return ['warn', 'busy', are(late, 'not running yet'), `${running.toLocaleString('en')} of ${total.toLocaleString('en')} run ${where}.`];
+  }
+  if (work.refused) {
+    return work.refused;
   }
   if (total === 0) {
     return ['quiet', 'well', 'No children yet', `They appear here when the application starts some, ${where}.`];

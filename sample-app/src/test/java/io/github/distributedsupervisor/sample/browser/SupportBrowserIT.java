@@ -193,7 +193,8 @@ class SupportBrowserIT {
         assertThat(browser.text("#failed-messages li"))
                 .contains(
                         "to cart:bob", "[" + SCRIPT + ", Payment[holder=Ann, card=(hidden)]]", "cannot sell " + SCRIPT);
-        assertThat(browser.text("#verdict")).isEqualTo("2 durable messages are dead letters");
+        assertThat(browser.text("#verdict")).isEqualTo("2 messages to cart are dead letters");
+        assertThat(browser.text("#failed-messages")).doesNotContain("Next attempt");
         assertSound("messages", "#messages");
         browser.click("#failed-messages a");
         browser.awaitText("#drawer .failures", "cannot sell " + SCRIPT);
@@ -244,6 +245,46 @@ class SupportBrowserIT {
         actOnType("Discard failed", "is rid of");
         assertThat(operations.failed(1)).isEmpty();
         assertThat(supervisor.entity("cart", "c102", Cart.class).items()).containsExactly("soap");
+    }
+
+    @Test
+    void theHeadlineNamesAFailingListenerAndAStuckEntity() throws IOException {
+        MessageOperations operations = supervisor.operations().messages();
+        ShopApplication.BROKEN.add("jam");
+        supervisor.messages().to("cart", "slow", Cart.class).buy("patience", PAYMENT);
+        try {
+            shop.publishEvent(new ShopApplication.Sold("jam"));
+            shop.publishEvent(new ShopApplication.Sold("jam"));
+            open("");
+
+            browser.awaitText("#health[data-tone=warn] #verdict", "2 messages to invoice are failing");
+            browser.awaitText("#message-types", "invoice: 2 are due (2 failing). The oldest has been due for");
+            browser.awaitText("#failed-messages time", "In 12 h, at ");
+            operations.pause("invoice");
+            browser.awaitText("#failed-messages time", "but its type is paused");
+            operations.resume("invoice");
+            browser.awaitText("#reason", "Also, cart:slow may be stuck.");
+            assertThat(browser.text("#stuck:not([hidden])")).contains("cart:slow has been in one method", "on shop-1");
+            assertSound("failing", "#stuck");
+
+            operations.discardAll("invoice");
+            browser.awaitText("#health[data-tone=warn] #verdict", "cart:slow may be stuck");
+            browser.click("#stuck a");
+            browser.awaitText("#child-name", "cart:slow");
+        } finally {
+            ShopApplication.PATIENCE.release();
+        }
+        browser.awaitText("#health[data-tone=good]", "run");
+        assertThat(browser.text("#stuck:not([hidden])")).isEmpty();
+    }
+
+    @Test
+    void theHeadlineNamesATypeThatRefusesItsMessages() throws ShopApplication.SoldOutException {
+        supervisor.messages().to("cart", "picky", Cart.class).refuse();
+        open("");
+
+        browser.awaitText("#health[data-tone=warn] #verdict", "1 message to cart was refused");
+        assertThat(supervisor.operations().messages().discardAll("cart")).isOne();
     }
 
     private static void actOnType(String action, String notice) {
