@@ -73,7 +73,7 @@ public final class DeliveryBenchmark {
     private static void roundTrips(MeasuredCluster node, DistantDatabase database, String build)
             throws IOException, InterruptedException {
         Figures.print(
-                "round trips of 1,000 sends (target 20)" + build,
+                "round trips of 1,000 sends" + build,
                 database.roundTripsOf(() -> node.ask(Command.SEND_TOGETHER, 1_000)));
         for (Command order : List.of(Command.ORDER, Command.ORDER_WITH_TRANSACTIONAL_RECEIVER)) {
             Figures.print(

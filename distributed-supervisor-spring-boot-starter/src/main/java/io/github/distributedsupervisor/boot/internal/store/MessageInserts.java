@@ -1,17 +1,17 @@
 package io.github.distributedsupervisor.boot.internal.store;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.store.StoreBusyException;
 import io.github.distributedsupervisor.internal.transactions.MessageTable.NewMessage;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Inserts the durable messages of one supervisor, and explains why that fails. */
 public final class MessageInserts {
@@ -42,28 +42,42 @@ public final class MessageInserts {
                 + place.dialect.sendingIf(place.condition());
     }
 
-    /** In their order, and in the transaction of this connection. */
-    public void on(Connection connection, List<NewMessage> messages) {
-        NewMessage first = messages.get(0);
+    /** Inserts a message in this thread's transaction, within the timeout of that transaction. */
+    public void inTransactionOf(DataSource dataSource, NewMessage message) {
+        JdbcTemplate sql = new Sending(message.receiver());
+        sql.setDataSource(dataSource);
         if (!hasSent) { // on this connection, because the senders may hold all others
-            requireSafeServer(first, new JdbcTemplate(new SingleConnectionDataSource(connection, true))::query);
+            requireSafeServer(message, sql::query);
         }
         try {
-            boolean sent = run(connection, messages) || (place.isReachedBy(connection) && run(connection, messages));
-            if (!sent) {
-                throw TablePlace.otherDatabase(nothingSent(first), null);
+            if (!insert(sql, message) && !(reachesTable(sql) && insert(sql, message))) {
+                throw TablePlace.otherDatabase(nothingSent(message), null);
             }
             hasSent = true;
-        } catch (SQLException thrown) {
-            SQLException e = Objects.requireNonNullElse(
-                    thrown.getNextException(), thrown); // that of a batch shows the arguments
-            if (place.hasFailedElsewhere(e, place.message)) {
-                throw TablePlace.otherDatabase(nothingSent(first), e);
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException cause && place.hasFailedElsewhere(cause, place.message)) {
+                throw TablePlace.otherDatabase(nothingSent(message), cause);
             }
-            throw notSent(
-                    first,
-                    e,
-                    new UncategorizedSQLException("send a message to child '" + first.receiver() + "'", null, e));
+            throw notSent(message, e.getCause(), e);
+        }
+    }
+
+    /** Names the receiver in Spring's exceptions. */
+    private static final class Sending extends JdbcTemplate {
+
+        private final String receiver;
+
+        Sending(String receiver) {
+            this.receiver = receiver;
+        }
+
+        @Override
+        protected DataAccessException translateException(String task, @Nullable String sql, SQLException failure) {
+            return translate(failure);
+        }
+
+        DataAccessException translate(SQLException failure) {
+            return super.translateException("send a message to child '" + receiver + "'", null, failure);
         }
     }
 
@@ -77,31 +91,13 @@ public final class MessageInserts {
                 "A durable message is to be sent to child '" + message.receiver() + "'", server, tables);
     }
 
-    /** Inserts all, or none in another database. */
-    private boolean run(Connection connection, List<NewMessage> messages) throws SQLException {
-        if (messages.size() == 1 || place.dialect.batchesSends()) {
-            return runChecked(connection, messages);
-        }
-        List<?> rest = messages.stream().skip(1).map(this::valuesOf).toList();
-        return runChecked(connection, messages.subList(0, 1))
-                && new Sql(insertInto(place.message, rest.size()), rest).runOn(connection, statements) > 0;
+    private boolean insert(JdbcTemplate sql, NewMessage message) {
+        List<?> values = List.of(valuesOf(message), place.database());
+        return sql.update(inTransaction, statement -> statements.bind(statement, 1, values)) != 0;
     }
 
-    private static String insertInto(String target, int rows) {
-        return "INSERT INTO " + target + INSERTED + " VALUES " + Sql.repeated("(?, ?, ?, ?, ?, ?)", rows);
-    }
-
-    private boolean runChecked(Connection connection, List<NewMessage> messages) throws SQLException {
-        String database = place.database();
-        try (PreparedStatement statement = connection.prepareStatement(inTransaction)) {
-            for (NewMessage message : messages) {
-                statements.bind(statement, 1, List.of(valuesOf(message), database));
-                if (messages.size() > 1) {
-                    statement.addBatch();
-                }
-            }
-            return (messages.size() > 1 ? statement.executeBatch()[0] : statement.executeUpdate()) != 0;
-        }
+    private boolean reachesTable(JdbcTemplate sql) {
+        return Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) place::isReachedBy));
     }
 
     void alone(NewMessage message) {
@@ -109,9 +105,15 @@ public final class MessageInserts {
             requireSafeServer(message, statements.of(Purpose.READ)::query);
         }
         try {
-            statements.once(Purpose.WRITE).writeOrFail(insertInto(table, 1), valuesOf(message));
+            statements
+                    .once(Purpose.WRITE)
+                    .writeOrFail("INSERT INTO " + table + INSERTED + " VALUES (?, ?, ?, ?, ?, ?)", valuesOf(message));
             hasSent = true;
-        } catch (DataAccessException e) {
+        } catch (DataAccessException | StoreBusyException e) {
+            if (e.getCause() instanceof SQLException cause
+                    && Set.of(SqlFailure.BUSY, SqlFailure.REFUSED).contains(SqlFailure.of(cause))) {
+                throw new Sending(message.receiver()).translate(cause);
+            }
             throw notSent(message, e.getCause(), e);
         }
     }
@@ -129,7 +131,7 @@ public final class MessageInserts {
                 message.content());
     }
 
-    private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, DataAccessException otherwise) {
+    private RuntimeException notSent(NewMessage message, @Nullable Throwable cause, RuntimeException otherwise) {
         if (cause instanceof SQLException failure && SqlFailure.of(failure) == SqlFailure.DUPLICATE_KEY) {
             return new SupervisorException(
                     nothingSent(message) + ", because the sequence of the table '" + table

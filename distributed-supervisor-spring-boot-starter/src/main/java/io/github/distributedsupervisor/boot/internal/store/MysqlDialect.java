@@ -198,11 +198,6 @@ final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    boolean batchesSends() {
-        return false;
-    }
-
-    @Override
     boolean restartsUnnoticed() {
         return true;
     }

@@ -101,11 +101,6 @@ abstract sealed class TransactionDialect permits PostgresDialect, MysqlDialect, 
         return " WHERE " + condition;
     }
 
-    /** Whether the driver sends a batch of those together, and tells the count of each. */
-    boolean batchesSends() {
-        return true;
-    }
-
     /** Whether a failed statement can end its transaction, so that the next one begins another. */
     boolean restartsUnnoticed() {
         return false;

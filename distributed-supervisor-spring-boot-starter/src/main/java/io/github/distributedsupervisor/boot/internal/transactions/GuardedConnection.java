@@ -40,15 +40,11 @@ final class GuardedConnection implements InvocationHandler {
         this.beforeClose = beforeClose;
         this.holder = holder;
         this.target = holder.getConnection();
-        put(holder, proxyOf(this));
-    }
-
-    static Connection proxyOf(InvocationHandler handler) {
         Class<?>[] types = {ConnectionProxy.class};
-        return (Connection) Proxy.newProxyInstance(ConnectionProxy.class.getClassLoader(), types, handler);
+        put((Connection) Proxy.newProxyInstance(ConnectionProxy.class.getClassLoader(), types, this));
     }
 
-    static void put(ConnectionHolder holder, Connection connection) {
+    private void put(Connection connection) {
         ReflectionUtils.invokeMethod(SET_CONNECTION, holder, connection);
     }
 
@@ -59,7 +55,7 @@ final class GuardedConnection implements InvocationHandler {
     /** Gives the connection back to the transaction manager. */
     void release() {
         state = State.RELEASED;
-        put(holder, target);
+        put(target);
     }
 
     @Override

@@ -2,9 +2,6 @@ package io.github.distributedsupervisor.boot.internal.transactions;
 
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
-import java.lang.reflect.Field;
-import java.sql.Connection;
-import java.util.function.UnaryOperator;
 import org.hibernate.CacheMode;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
@@ -12,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ReflectionUtils;
 
 /** Loaded only with Hibernate. */
 record HibernateSession(SessionImplementor session) implements OrmSession {
@@ -63,30 +59,6 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
     @Override
     public boolean isInTransaction() {
         return session.getTransaction().isActive();
-    }
-
-    /** Hibernate has no API for this. Inside {@code doWork}, the application has the connection already. */
-    @Override
-    public @Nullable Runnable replaceConnection(UnaryOperator<Connection> wrapper) {
-        Object logical = session.getJdbcCoordinator().getLogicalConnection();
-        Field field = ReflectionUtils.findField(logical.getClass(), "physicalConnection", Connection.class);
-        if (field == null
-                || !field.trySetAccessible()
-                || StackWalker.getInstance()
-                        .walk(frames ->
-                                frames.anyMatch(frame -> frame.getClassName().startsWith("org.hibernate.jdbc.")))) {
-            return null;
-        }
-        if (!(ReflectionUtils.getField(field, logical) instanceof Connection own)) {
-            return null;
-        }
-        Connection other = wrapper.apply(own);
-        ReflectionUtils.setField(field, logical, other);
-        return () -> {
-            if (other.equals(ReflectionUtils.getField(field, logical))) {
-                ReflectionUtils.setField(field, logical, own);
-            }
-        };
     }
 
     @Override

@@ -54,13 +54,6 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
     }
 
     @Override
-    public void beforeRollback(TransactionExecution transaction) {
-        if (hasSynchronizations(transaction)) {
-            Sends.current().endBuffering();
-        }
-    }
-
-    @Override
     public void beforeCommit(TransactionExecution transaction) {
         if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
             Sends.current().commitBegins(manager);

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import java.sql.Connection;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a mapper that goes on working after Spring has told it to commit. */
@@ -22,8 +20,4 @@ interface OrmSession {
     boolean isInTransaction();
 
     void bypassCache();
-
-    /** Lets all further statements use another connection, until the result is run. Null when that is not possible now. */
-    @Nullable
-    Runnable replaceConnection(UnaryOperator<Connection> wrapper);
 }

@@ -4,7 +4,8 @@ import io.github.distributedsupervisor.boot.internal.store.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.store.MessageInserts;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import java.sql.Connection;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,14 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
     @Override
     public @Nullable Connection connection(String receiver) {
-        ConnectionHolder holder = holderFor(receiver);
-        return holder == null ? null : holder.getConnection();
+        DataSource source = dataSourceFor(receiver);
+        return source != null
+                        && TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder
+                ? holder.getConnection()
+                : null;
     }
 
-    private @Nullable ConnectionHolder holderFor(String receiver) {
+    private @Nullable DataSource dataSourceFor(String receiver) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()
                 || Sends.current().hasEnded()) {
@@ -39,19 +43,19 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
             throw new IllegalStateException(
                     refusal + "is read-only. A durable message is a row, so remove readOnly = true");
         }
-        Map<DataSource, ConnectionHolder> open = new HashMap<>();
+        List<DataSource> open = new ArrayList<>();
         Map.copyOf(TransactionSynchronizationManager.getResourceMap()).forEach((key, value) -> {
             if (key instanceof DataSource dataSource
                     && value instanceof ConnectionHolder holder
                     && isInTransaction(dataSource, holder)
                     && managers.mayHaveTables(dataSource)) {
-                open.put(dataSource, holder);
+                open.add(dataSource);
             }
         });
         // All databases of a MySQL server reach the tables. The message belongs to the innermost transaction.
-        ConnectionHolder innermost = open.size() > 1 ? open.get(Sends.current().dataSource()) : null;
+        DataSource innermost = open.size() > 1 ? Sends.current().dataSource() : null;
         if (!open.isEmpty()) {
-            return innermost != null ? innermost : open.values().iterator().next();
+            return open.contains(innermost) ? innermost : open.get(0);
         }
         throw new IllegalStateException(
                 refusal + "belongs to another DataSource than the tables of the supervisor, so the message"
@@ -85,10 +89,10 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
 
     @Override
     public boolean insert(MessageInserts inserts, MessageTable.NewMessage message, Runnable committed) {
-        ConnectionHolder holder = holderFor(message.receiver());
-        if (holder != null) {
-            Sends.current().insert(holder, inserts, message, committed);
+        DataSource source = dataSourceFor(message.receiver());
+        if (source != null) {
+            Sends.current().insert(source, inserts, message, committed);
         }
-        return holder != null;
+        return source != null;
     }
 }

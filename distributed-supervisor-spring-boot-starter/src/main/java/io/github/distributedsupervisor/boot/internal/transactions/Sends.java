@@ -9,15 +9,11 @@ import java.util.WeakHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The one synchronization for all sends of a transaction. It comes before those of the application. */
 final class Sends implements TransactionSynchronization, PriorityOrdered {
-
-    /** The usual transaction needs no buffer, and a missing table or right fails its first send. */
-    private static final int UNBUFFERED = 8;
 
     /** A sweep finds the receivers of further messages. */
     private static final int MOST_HINTS = 1_000;
@@ -30,13 +26,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     /** Null unless it tells of the commit. */
     private @Nullable Object manager;
 
-    private boolean mayBuffer;
-
     /** A send has failed in a database whose transactions go on after an error. */
     private @Nullable RuntimeException failure;
 
-    private @Nullable SendBuffer buffer;
-    private int sent;
     private boolean committed;
 
     /** Null until the commit begins, and without Hibernate. */
@@ -61,7 +53,6 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     void begunBy(Object listenedTo) {
         manager = listenedTo;
-        mayBuffer = true;
     }
 
     @Nullable
@@ -69,21 +60,15 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         return manager == null ? null : TransactionManagers.dataSourceOf(manager);
     }
 
-    void insert(ConnectionHolder holder, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
-        if (buffer == null && mayBuffer && manager != null && sent >= UNBUFFERED) {
-            buffer = SendBuffer.install(manager, holder, inserts);
-        }
-        if (buffer == null || !buffer.add(inserts, message)) {
-            try {
-                inserts.on(holder.getConnection(), List.of(message));
-            } catch (RuntimeException e) {
-                if (inserts.mustRollBackAfter(e)) {
-                    failure = e;
-                }
-                throw e;
+    void insert(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
+        try {
+            inserts.inTransactionOf(dataSource, message);
+        } catch (RuntimeException e) {
+            if (inserts.mustRollBackAfter(e)) {
+                failure = e;
             }
+            throw e;
         }
-        sent++;
         if (afterCommit.size() < MOST_HINTS) {
             whenCommitted(hint);
         }
@@ -96,24 +81,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     /** Spring calls a transaction active until its {@code afterCommit} callbacks have run, so its end must be watched. */
     void commitBegins(Object committing) {
         session = OrmSession.of(committing);
-        try {
-            if (failure != null) {
-                throw failure;
-            }
-            if (buffer != null) {
-                buffer.beforeCommit();
-            }
-        } finally {
-            endBuffering();
+        if (failure != null) {
+            throw failure;
         }
-    }
-
-    void endBuffering() {
-        if (buffer != null) {
-            buffer.remove();
-        }
-        buffer = null;
-        mayBuffer = false;
     }
 
     @Override
@@ -163,7 +133,6 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     @Override
     public void afterCompletion(int status) {
         suspend();
-        endBuffering();
         if (status == STATUS_COMMITTED) {
             afterCommit(); // skipped when that of another synchronization has failed
         }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,7 +181,7 @@ abstract class BeanAndChildContract {
         }
     }
 
-    /** See {@link Script#annotations}. The method then also publishes so many events that they are buffered. */
+    /** See {@link Script#annotations}. */
     boolean usesAnnotations() {
         return false;
     }
@@ -201,7 +200,6 @@ abstract class BeanAndChildContract {
             office.send(script, point);
         };
         script.method = () -> {
-            IntStream.range(0, usesAnnotations() ? 9 : 0).forEach(i -> script.everywhere.accept(Point.END_OF_METHOD));
             Script.reach(
                     Point.METHOD,
                     TransactionAspectSupport.currentTransactionStatus().isNewTransaction());

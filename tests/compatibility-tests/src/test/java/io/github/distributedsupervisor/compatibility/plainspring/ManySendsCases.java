@@ -9,18 +9,20 @@ import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
-/** The sends of a large transaction are buffered, and still behave like an {@code INSERT} at each of their places. */
+/** The sends of a large transaction behave like an {@code INSERT} at each of their places. */
 abstract class ManySendsCases {
 
     private final Office office;
@@ -81,6 +83,50 @@ abstract class ManySendsCases {
         assertThat(office.bean.runWithJpa(script.id)).isEqualTo(220);
 
         assertThat(office.received(script)).hasSize(225).isEqualTo(sent);
+    }
+
+    /** A send comes after each order has asked for its id, so it must not change that answer. */
+    @ParameterizedTest
+    @CsvSource({"bean, events, JPA", "bean, messages, JDBC", "child, events, JDBC", "child, messages, JPA"})
+    void generatedIdsAndRowCountsBetweenSendsAreThoseOfTheApplication(String sender, String sends, String manager)
+            throws Exception {
+        String table = "order_" + sender + "_" + sends;
+        String id = Database.MYSQL
+                ? "auto_increment primary key) auto_increment = 900000"
+                : "generated always as identity (start with 900000))";
+        office.database.sql.execute("create table " + table + " (amount int, id bigint " + id);
+        List<String> ids = new ArrayList<>();
+        List<Integer> counts = new ArrayList<>();
+        script.annotations = sends.equals("events");
+        script.method = () -> {
+            for (int order = 0; order < 50; order++) {
+                ids.add(insertOrder(table, order));
+                send(1);
+                int changed = office.jdbc.update("update " + table + " set amount = amount + ?", 1);
+                counts.add(Database.MYSQL ? office.jdbc.queryForObject("select row_count()", Integer.class) : changed);
+                send(1);
+            }
+            return "sent";
+        };
+        Desk desk = sender.equals("bean") ? office.bean : office.child(script);
+
+        assertThat(manager.equals("JPA") ? desk.runWithJpa(script.id) : desk.runWithJdbc(script.id))
+                .isEqualTo("sent");
+
+        assertThat(ids).isEqualTo(office.database.column("select id from " + table + " order by id"));
+        assertThat(counts).isEqualTo(IntStream.rangeClosed(1, 50).boxed().toList());
+        assertThat(office.received(script)).containsExactlyInAnyOrderElementsOf(sent);
+    }
+
+    /** Returns the generated id. H2 has a function for it only in its modes for other databases. */
+    private String insertOrder(String table, int amount) {
+        String insert = "insert into " + table + " (amount) values (?)";
+        if (Database.platform().equals("h2")) {
+            return office.jdbc.queryForObject("select id from final table (" + insert + ")", String.class, amount);
+        }
+        office.jdbc.update(insert, amount);
+        return office.jdbc.queryForObject(
+                Database.MYSQL ? "select last_insert_id()" : "select lastval()", String.class);
     }
 
     private String send(int count) {

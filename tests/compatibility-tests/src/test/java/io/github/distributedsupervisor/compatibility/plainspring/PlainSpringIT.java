@@ -41,8 +41,8 @@ class PlainSpringIT {
     }
 
     @Nested
-    class AsEntityWithBufferedEvents extends BeanAndChildContract {
-        AsEntityWithBufferedEvents() {
+    class AsEntityWithEvents extends BeanAndChildContract {
+        AsEntityWithEvents() {
             super(running, Office.JPA);
         }
 
@@ -55,6 +55,13 @@ class PlainSpringIT {
     @Nested
     class WithManySends extends ManySendsCases {
         WithManySends() {
+            super(running);
+        }
+    }
+
+    @Nested
+    class WithFailingSends extends FailingSendCases {
+        WithFailingSends() {
             super(running);
         }
     }
