@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
@@ -26,7 +27,7 @@ final class GuardedConnection implements InvocationHandler {
 
     final Connection target;
     private final ConnectionHolder holder;
-    private final Runnable beforeClose;
+    private final Consumer<String> beforeCall;
     private State state = State.GUARDED;
 
     private enum State {
@@ -35,9 +36,9 @@ final class GuardedConnection implements InvocationHandler {
         RELEASED
     }
 
-    /** @param beforeClose runs if Spring skips {@code afterCompletion}, as it does after a checked exception of a callback */
-    GuardedConnection(ConnectionHolder holder, Runnable beforeClose) {
-        this.beforeClose = beforeClose;
+    /** @param beforeCall gets the name of each method that is called on the connection */
+    GuardedConnection(ConnectionHolder holder, Consumer<String> beforeCall) {
+        this.beforeCall = beforeCall;
         this.holder = holder;
         this.target = holder.getConnection();
         Class<?>[] types = {ConnectionProxy.class};
@@ -69,14 +70,12 @@ final class GuardedConnection implements InvocationHandler {
         if (name.equals("equals") && arguments != null) {
             return proxy == arguments[0];
         }
+        beforeCall.accept(name);
         if (state != State.RELEASED && (name.equals("commit") || name.equals("setAutoCommit"))) {
             return null;
         }
         if (state == State.GUARDED && name.equals("rollback") && arguments == null) {
             state = State.ROLLED_BACK;
-        }
-        if (name.equals("close")) {
-            beforeClose.run();
         }
         return WatchedDataSource.invoke(method, target, arguments);
     }

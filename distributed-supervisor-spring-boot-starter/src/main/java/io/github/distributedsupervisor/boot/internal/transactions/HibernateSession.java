@@ -6,6 +6,7 @@ import org.hibernate.CacheMode;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
 import org.jspecify.annotations.Nullable;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -59,6 +60,20 @@ record HibernateSession(SessionImplementor session) implements OrmSession {
     @Override
     public boolean isInTransaction() {
         return session.getTransaction().isActive();
+    }
+
+    @Override
+    public void rollBackIfActive() {
+        if (session.isOpenOrWaitingForAutoClose() && isInTransaction()) {
+            session.getTransaction().rollback();
+        }
+    }
+
+    /** Closes a resource of a thread if it is an entity manager. */
+    static void close(@Nullable Object resource) {
+        if (resource instanceof EntityManagerHolder holder) {
+            EntityManagerFactoryUtils.closeEntityManager(holder.getEntityManager());
+        }
     }
 
     @Override

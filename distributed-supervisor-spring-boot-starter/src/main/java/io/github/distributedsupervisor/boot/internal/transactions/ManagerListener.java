@@ -30,6 +30,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
+        SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             Sends.forgetLast();
         }

@@ -19,5 +19,8 @@ interface OrmSession {
     /** False as soon as the database has committed or rolled back. */
     boolean isInTransaction();
 
+    /** Ends a transaction that Spring has left active. Until then, even a closed session keeps its connection. */
+    void rollBackIfActive();
+
     void bypassCache();
 }

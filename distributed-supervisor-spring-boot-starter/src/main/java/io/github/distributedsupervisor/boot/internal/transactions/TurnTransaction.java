@@ -53,8 +53,11 @@ final class TurnTransaction implements Transaction {
     private final @Nullable String isolating;
     private final long beganNanos = System.nanoTime();
     private final AfterTransaction afterwards = new AfterTransaction();
+    private final SkippedCleanup cleanup = new SkippedCleanup();
     private final boolean ofJob;
     private Stage stage = Stage.OPEN;
+    private boolean awaitsCompletion;
+    private boolean endedOnConnection;
     private Runnable endOfWatch = () -> {};
     private @Nullable GuardedConnection guard;
     private @Nullable OrmSession session;
@@ -95,7 +98,7 @@ final class TurnTransaction implements Transaction {
         if (isolating != null) {
             definition.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
         }
-        this.status = (AbstractTransactionStatus) method.manager().spring().getTransaction(definition);
+        this.status = (AbstractTransactionStatus) cleanup.begin(method.manager(), definition);
     }
 
     static Transaction begin(
@@ -136,8 +139,9 @@ final class TurnTransaction implements Transaction {
                     "the transaction manager of " + method.name()
                             + " does not share its JDBC connection. With JPA, set a JpaDialect that does, such as that of Hibernate");
         }
-        guard = new GuardedConnection(holder, limits::restore);
+        guard = new GuardedConnection(holder, this::beforeCall);
         TransactionSynchronizationManager.registerSynchronization(new First());
+        awaitsCompletion = true;
         session = OrmSession.of(method.manager().spring());
         if (session != null) {
             session.afterCommit(this::committed);
@@ -147,6 +151,15 @@ final class TurnTransaction implements Transaction {
             limits.begin(connection, limitSeconds);
             return true;
         });
+    }
+
+    /** Cleans the connection before Spring resets or closes it, if {@code afterCompletion} has not done that. */
+    private void beforeCall(String name) {
+        if (status.isCompleted()) {
+            endOnConnection();
+        } else if (name.equals("close")) {
+            limits.restore();
+        }
     }
 
     /** Spring is told the level, because it may compare that of each method which joins. */
@@ -215,6 +228,7 @@ final class TurnTransaction implements Transaction {
     @Override
     public void commit(Steps ofTurn) {
         steps = ofTurn;
+        cleanup.noteSynchronizations();
         Runnable clearCaches = Libraries.MYBATIS ? WithMyBatis.clearingOfCaches() : () -> {};
         try {
             method.manager().spring().commit(status);
@@ -295,6 +309,11 @@ final class TurnTransaction implements Transaction {
         }
 
         @Override
+        public void beforeCompletion() {
+            cleanup.noteSynchronizations();
+        }
+
+        @Override
         public void afterCommit() {
             if (stage == Stage.OPEN) { // Hibernate has rolled back silently, after Spring had looked for the mark
                 throw markedRollbackOnly();
@@ -307,25 +326,34 @@ final class TurnTransaction implements Transaction {
 
         @Override
         public void afterCompletion(int outcome) {
+            awaitsCompletion = false;
             afterwards.decided(false);
             if (steps != null) {
                 steps.ended();
             }
-            guard().release();
-            try {
-                tidy(guard().target);
-            } catch (SQLException | RuntimeException e) {
-                LOGGER.debug("The connection of a transaction is broken", e);
+            endOnConnection();
+            if (session != null) {
+                session.rollBackIfActive();
             }
-            limits.restore();
         }
+    }
 
-        private void tidy(Connection connection) throws SQLException {
-            // Spring does not roll back after each exception of a callback, and auto-commit would then commit.
-            if (stage != Stage.COMMITTED && !connection.getAutoCommit()) {
-                connection.rollback();
-            }
+    /** Rolls back unless the turn has committed, and gives the connection back to Spring. Can be repeated. */
+    private void endOnConnection() {
+        if (endedOnConnection) {
+            return; // it may be back in its pool
         }
+        endedOnConnection = true;
+        guard().release();
+        try {
+            // Spring does not roll back after each exception of a callback, and auto-commit would then commit.
+            if (stage != Stage.COMMITTED && !guard().target.getAutoCommit()) {
+                guard().target.rollback();
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.debug("The connection of a transaction is closed or broken", e);
+        }
+        limits.restore();
     }
 
     /** For a job, each exception is an answer. That must not keep it from being repeated after a conflict. */
@@ -352,10 +380,16 @@ final class TurnTransaction implements Transaction {
     public void rollBack() {
         try {
             if (!status.isCompleted()) {
-                method.manager().spring().rollback(status);
+                SkippedCleanup.rollBack(method.manager(), status);
             }
-        } catch (RuntimeException e) {
-            LOGGER.debug("The rollback of {} has failed, so the server ends its transaction", method.name(), e);
+            if (awaitsCompletion) {
+                cleanup.complete(
+                        switch (stage) {
+                            case OPEN -> TransactionSynchronization.STATUS_ROLLED_BACK;
+                            case WRITTEN -> TransactionSynchronization.STATUS_UNKNOWN;
+                            case COMMITTED -> TransactionSynchronization.STATUS_COMMITTED;
+                        });
+            }
         } finally {
             CURRENT.remove();
             endOfWatch.run();

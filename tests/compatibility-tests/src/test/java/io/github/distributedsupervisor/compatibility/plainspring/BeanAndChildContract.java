@@ -3,14 +3,12 @@ package io.github.distributedsupervisor.compatibility.plainspring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
-import jakarta.transaction.Synchronization;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -224,17 +222,7 @@ abstract class BeanAndChildContract {
     }
 
     private Object changeWithJpa(Script script) {
-        ((Session) office.entities.getDelegate()).getTransaction().registerSynchronization(new Synchronization() {
-            @Override
-            public void beforeCompletion() {
-                Script.reach(Point.HIBERNATE_BEFORE_COMPLETION);
-            }
-
-            @Override
-            public void afterCompletion(int status) {
-                Script.reach(Point.HIBERNATE_AFTER_COMPLETION, status);
-            }
-        });
+        Callbacks.listenTo(office.entities);
         Item item = office.entities.find(Item.class, script.id);
         item.points = 5;
         for (int i = 0; i < 3; i++) {

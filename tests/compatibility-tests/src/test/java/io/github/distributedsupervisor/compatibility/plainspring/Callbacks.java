@@ -1,8 +1,11 @@
 package io.github.distributedsupervisor.compatibility.plainspring;
 
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Synchronization;
 import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
+import org.hibernate.Session;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionExecution;
@@ -55,6 +58,20 @@ class Callbacks implements TransactionExecutionListener, TransactionSynchronizat
                 Script.reach(Point.INNER_ADVICE_AFTER);
             }
         }
+    }
+
+    static void listenTo(EntityManager entities) {
+        ((Session) entities.getDelegate()).getTransaction().registerSynchronization(new Synchronization() {
+            @Override
+            public void beforeCompletion() {
+                Script.reach(Point.HIBERNATE_BEFORE_COMPLETION);
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                Script.reach(Point.HIBERNATE_AFTER_COMPLETION, status);
+            }
+        });
     }
 
     private static void reach(Point point, TransactionExecution transaction) {

@@ -333,7 +333,8 @@ abstract class MysqlCases {
         "rollback, true",
         "broken, false",
         "broken, true",
-        "checked exception of a callback, false"
+        "checked exception of a callback, false",
+        "checked exception of a callback, true"
     })
     void connectionsReturnToThePoolWithTheirSettings(String ending, boolean withJpa) throws Exception {
         onAllConnections(each -> each.update(
@@ -349,7 +350,7 @@ abstract class MysqlCases {
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
                     public void beforeCommit(boolean readOnly) {
-                        throwUndeclared(new IOException("checked"));
+                        Script.throwUndeclared(new IOException("checked"));
                     }
                 });
             }
@@ -364,11 +365,6 @@ abstract class MysqlCases {
 
         assertThat(script.trace).contains("limit 10");
         assertThat(onAllConnections(settings)).containsExactlyInAnyOrderElementsOf(before);
-    }
-
-    @SuppressWarnings("unchecked") // as Kotlin and Lombok do
-    private static <E extends Exception> void throwUndeclared(Exception checked) throws E {
-        throw (E) checked;
     }
 
     private List<Object> onAllConnections(Function<JdbcTemplate, Object> work) throws SQLException {

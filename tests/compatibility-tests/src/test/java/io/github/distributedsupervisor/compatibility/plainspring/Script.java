@@ -44,6 +44,11 @@ final class Script {
         return ALL.get(id);
     }
 
+    @SuppressWarnings("unchecked") // as Kotlin and Lombok do
+    static <E extends Throwable> void throwUndeclared(Throwable any) throws E {
+        throw (E) any;
+    }
+
     void at(Point point, Runnable action) {
         actions.put(point, action);
     }
