@@ -108,11 +108,17 @@ record DueMessages(Statements statements, String table, Owner owner, Owner pause
     }
 
     boolean note(StoredMessage message, MessageFailure failure, long dueAt, String condition, List<?> ofCondition) {
+        return StorableText.write(
+                failure.cause(),
+                cause -> write(
+                        message, List.of(dueAt, failure.attempts(), failure.retryAt(), cause), condition, ofCondition));
+    }
+
+    private boolean write(StoredMessage message, List<?> note, String condition, List<?> ofCondition) {
         String noted = "due_at = ?, attempts = ?, retry_at = ?, failure = ?";
-        List<?> note = List.of(dueAt, failure.attempts(), failure.retryAt(), failure.cause());
         List<?> which = List.of(keyOf(message), ofCondition);
         return statements
-                        .of(Purpose.WRITE)
+                        .tryingText()
                         .write(dialect().updateByIds(table) + " SET " + noted + THIS_ONE + condition, note, which)
                 || (!dialect().countsUnchangedRows()
                         && statements

@@ -247,7 +247,10 @@ public final class JdbcMessageTable implements MessageTable {
     public boolean explain(String type, String cause) {
         String some = "SELECT id FROM " + table + DUE + " AND failure IS NULL AND " + TYPE + " = ?"
                 + dialect.limit(RELEASED_AT_ONCE);
-        return updateBatch("failure = ? WHERE failure IS NULL", List.of(cause), some, List.of(owner.key(), type));
+        return StorableText.write(
+                cause,
+                text -> updateBatch(
+                        "failure = ? WHERE failure IS NULL", List.of(text), some, List.of(owner.key(), type)));
     }
 
     /** Returns whether the batch was full. */

@@ -45,6 +45,18 @@ enum SqlFailure {
     private static final int MYSQL_LOCK_TIMEOUT = 1205;
     private static final Set<Integer> MYSQL_FULL = Set.of(1021, 1114);
 
+    /** A text is too long, is malformed, or has a character that the encoding lacks. */
+    private static final Set<String> OF_TEXT = Set.of("22001", "22021", "22P05");
+
+    /** A text cannot be compared with a column, is malformed, or cannot be stored or converted. */
+    private static final Set<Integer> MYSQL_OF_TEXT = Set.of(1267, 1300, 1366, 3854, 3988);
+
+    /** Whether the server has refused a text, which says nothing about other statements. */
+    static boolean isOfText(SQLException failure) {
+        return OF_TEXT.contains(String.valueOf(failure.getSQLState()))
+                || MYSQL_OF_TEXT.contains(failure.getErrorCode());
+    }
+
     static SqlFailure of(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
@@ -67,7 +79,7 @@ enum SqlFailure {
         if (OF_ACCESS.matcher(state).matches()) {
             return DENIED;
         }
-        if (OF_STATEMENT.matcher(state).matches()) {
+        if (OF_STATEMENT.matcher(state).matches() || isOfText(failure)) {
             return REFUSED;
         }
         return cause instanceof SocketTimeoutException ? SILENT : BROKEN;

@@ -102,12 +102,17 @@ public final class Statements {
     }
 
     Runner of(Purpose purpose, int seconds) {
-        return new Runner(purpose, seconds, purpose.isForChildren());
+        return new Runner(purpose, seconds, purpose.isForChildren(), false);
     }
 
     /** For a statement that must not be sent again after its connection has broken, because it may have committed. */
     Runner once(Purpose purpose) {
-        return new Runner(purpose, purpose.seconds, false);
+        return new Runner(purpose, purpose.seconds, false, false);
+    }
+
+    /** Writes a {@link StorableText}, whose refusal is not reported as a failure of the database. */
+    Runner tryingText() {
+        return new Runner(Purpose.WRITE, Purpose.WRITE.seconds, true, true);
     }
 
     /** Runs the statements of one purpose. All values are parameters, and a list among them stands for its elements. */
@@ -115,8 +120,10 @@ public final class Statements {
         private final Purpose purpose;
         private final int seconds;
         private final boolean repeats;
+        private final boolean triesText;
 
-        private Runner(Purpose purpose, int seconds, boolean repeats) {
+        private Runner(Purpose purpose, int seconds, boolean repeats, boolean triesText) {
+            this.triesText = triesText;
             this.repeats = repeats;
             this.purpose = purpose;
             this.seconds = seconds;
@@ -199,6 +206,9 @@ public final class Statements {
         }
 
         private void note(RuntimeException failure) {
+            if (triesText && failure.getCause() instanceof SQLException refusal && SqlFailure.isOfText(refusal)) {
+                return;
+            }
             if ((purpose == Purpose.WRITE || purpose == Purpose.MEMBERSHIP)
                     && !(failure instanceof DuplicateKeyException)) {
                 refusals.failed(failure);

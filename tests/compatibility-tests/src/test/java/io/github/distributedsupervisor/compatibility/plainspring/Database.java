@@ -26,18 +26,22 @@ final class Database implements AutoCloseable {
     private final String server;
 
     Database() {
-        this(SERVER, newName());
+        this(SERVER, newName(), "");
     }
 
-    private Database(String server, String name) {
+    private Database(String server, String name, String options) {
         this.name = name;
         this.server = server;
         this.url = server == null ? "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1" : server.replaceFirst("\\w+$", name);
         this.sql = connect(url);
         if (server != null) {
-            connect(server).execute("create database " + name);
+            connect(server).execute("create database " + name + options);
         }
         sql.execute("create table " + NOTES);
+    }
+
+    static Database withEncoding(String ofPostgresql) {
+        return new Database(SERVER, newName(), " template template0 encoding " + ofPostgresql);
     }
 
     /** One that shares no transaction with the others. On MySQL, that takes another server. */
@@ -55,7 +59,8 @@ final class Database implements AutoCloseable {
                 MYSQL
                         ? Objects.requireNonNull(System.getProperty("mariadb.other-url"), "add .ci/mariadb --other")
                         : SERVER,
-                name);
+                name,
+                "");
     }
 
     private static String newName() {

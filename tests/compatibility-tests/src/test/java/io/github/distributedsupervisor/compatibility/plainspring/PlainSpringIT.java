@@ -18,7 +18,7 @@ class PlainSpringIT {
 
     @BeforeAll
     static void start() {
-        running = new Office(new Database(), context -> {});
+        running = new Office(new Database(), LeakCases.Background::addTo);
     }
 
     @AfterAll
@@ -62,6 +62,20 @@ class PlainSpringIT {
     @Nested
     class WithFailingSends extends FailingSendCases {
         WithFailingSends() {
+            super(running);
+        }
+    }
+
+    @Nested
+    class WithFailingCallbacks extends LeakCases {
+        WithFailingCallbacks() {
+            super(running);
+        }
+    }
+
+    @Nested
+    class WithAnyFailureText extends FailureTextCases {
+        WithAnyFailureText() {
             super(running);
         }
     }
