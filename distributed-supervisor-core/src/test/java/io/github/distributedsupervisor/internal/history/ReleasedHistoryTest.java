@@ -25,7 +25,7 @@ class ReleasedHistoryTest {
             Path.of("../distributed-supervisor-spring-boot-starter/src/test/resources/fixtures");
 
     @ParameterizedTest
-    @ValueSource(strings = {"f4f6c828", "2260b4f0", "bf1dc271", "129bf865"})
+    @ValueSource(strings = {"f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997"})
     void eventsOpenWhole(String release) throws IOException {
         List<String> lines = Files.readAllLines(FIXTURES.resolve(release).resolve("history.hex"));
         List<HistoryEvent> events = lines.stream()

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedOffersTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"f4f6c828", "2260b4f0", "bf1dc271", "129bf865"})
+    @ValueSource(strings = {"f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997"})
     void nothingIsGoneOrChanged(String release) throws Exception {
         List<String> released = Files.readAllLines(Path.of("src/test/resources/fixtures", release, "offers.txt"));
         Set<String> today = Offers.list();

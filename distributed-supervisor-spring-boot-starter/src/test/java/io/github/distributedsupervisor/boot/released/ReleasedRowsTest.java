@@ -43,14 +43,15 @@ class ReleasedRowsTest {
     private final int port = FixtureWriter.somePort();
 
     @ParameterizedTest
-    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865"})
+    @ValueSource(strings = {"3d7459f", "f4f6c828", "2260b4f0", "bf1dc271", "129bf865", "ee0d7997"})
     void rowsOpenWhole(String release) throws Exception {
         load(release, url);
         String[] mode = switch (release) {
             case "3d7459f", "f4f6c828" -> new String[0];
             case "2260b4f0" -> ClusterFixtureWriter.MODE;
             case "bf1dc271" -> RowsFixtureWriter.MODE;
-            default -> TransactionsFixtureWriter.mode("v0.4");
+            case "129bf865" -> TransactionsFixtureWriter.mode("v0.4");
+            default -> EventsFixtureWriter.mode("v0.5");
         };
         boolean listed = mode.length > 0;
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, port, "node-a", mode)) {

@@ -22,11 +22,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Stored data opens whole: what the real build of 0.4.0 has written with {@link TransactionsFixtureWriter}. */
+/** Stored data opens whole: what the real build of a release has written with {@link TransactionsFixtureWriter}. */
 class ReleasedTransactionsTest {
 
     /** When the clock of the writer began. */
@@ -37,14 +37,15 @@ class ReleasedTransactionsTest {
     private JdbcTemplate sql;
 
     @ParameterizedTest
-    @EnumSource(from = "V0_4")
-    void childrenJobAndMessagesOpenWhole(Defaults defaults) throws Exception {
+    @CsvSource({"129bf865, V0_4", "129bf865, V0_5", "129bf865, V0_6", "ee0d7997, V0_6"})
+    void childrenJobAndMessagesOpenWhole(String release, Defaults defaults) throws Exception {
         String url = FixtureWriter.newDatabase();
-        ReleasedRowsTest.load("129bf865", url);
+        ReleasedRowsTest.load(release, url);
         String[] mode = TransactionsFixtureWriter.mode(defaults.toString());
         try (ConfigurableApplicationContext node = FixtureWriter.start(url, FixtureWriter.somePort(), "node-a", mode)) {
             supervisor = node.getBean(DistributedSupervisor.class);
             sql = node.getBean(JdbcTemplate.class);
+            sql.update("DELETE FROM supervised_message WHERE receiver NOT LIKE 'ledger:%'"); // see ReleasedEventsTest
             checkFormats();
             ReleasedRowsTest.replaceListedNode(supervisor);
             messages = supervisor.operations().messages();

@@ -148,14 +148,20 @@ final class TransactionsFixtureWriter {
     }
 
     public static void main(String[] arguments) throws Exception {
-        FixtureWriter.writeWithBeans(Path.of(arguments[0]), TransactionsFixtureWriter::keepBooks, mode("v0.4"));
+        FixtureWriter.writeWithBeans(
+                Path.of(arguments[0]),
+                node -> {
+                    keepBooks(node);
+                    sendInOpenTransaction(node);
+                },
+                mode("v0.4"));
     }
 
     static ScheduleReport scheduleOf(DistributedSupervisor supervisor, String child) {
         return supervisor.operations().child(child).orElseThrow().schedules().get(0);
     }
 
-    private static void keepBooks(ApplicationContext node) {
+    static void keepBooks(ApplicationContext node) {
         DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
         RowsFixtureWriter.fillWallets(supervisor);
         node.getBean(JdbcTemplate.class).execute("""
@@ -177,9 +183,11 @@ final class TransactionsFixtureWriter {
         MessageOperations operations = supervisor.operations().messages();
         await().until(operations::backlog, left -> left.refused() == 1 && left.deadLetters() == 1 && left.due() == 1);
         await().until(() -> supervisor.whereis("ledger:sleeping").orElseThrow().status() == ChildStatus.PASSIVE);
+    }
 
-        // This transaction stays open, so only the dump sees its messages. A kill just after the commit leaves the same
-        // rows.
+    /** Leaves the rows of a kill just after the commit. The transaction stays open, so only the dump sees them. */
+    static void sendInOpenTransaction(ApplicationContext node) {
+        DurableMessages messages = node.getBean(DistributedSupervisor.class).messages();
         node.getBean(PlatformTransactionManager.class).getTransaction(TransactionDefinition.withDefaults());
         send(messages, "sleeping", 4, 2, 3);
         send(messages, "new", 11, 10);

@@ -14,7 +14,8 @@ final class ClassPaths {
 
     static final Path BEFORE_ROWS = Path.of("../../.releases/2260b4f0");
     static final Path BEFORE_TRANSACTIONS = Path.of("../../.releases/bf1dc271");
-    static final Path LAST_RELEASE = Path.of("../../.releases/129bf865");
+    static final Path BEFORE_LISTENERS = Path.of("../../.releases/129bf865");
+    static final Path LAST_RELEASE = Path.of("../../.releases/ee0d7997");
 
     /** What the accounts example brings along. Spring Boot would set it up in all other nodes too. */
     private static final String JPA =

@@ -102,7 +102,9 @@ final class DatabaseCluster implements AutoCloseable {
 
     void useRelease(Path jars) {
         processes.useRelease(jars);
-        boolean knowsRows = jars.equals(ClassPaths.BEFORE_TRANSACTIONS) || jars.equals(ClassPaths.LAST_RELEASE);
+        boolean knowsRows = List.of(
+                        ClassPaths.BEFORE_TRANSACTIONS, ClassPaths.BEFORE_LISTENERS, ClassPaths.LAST_RELEASE)
+                .contains(jars);
         recordsSetting = knowsRows ? RECORDS : List.of();
     }
 

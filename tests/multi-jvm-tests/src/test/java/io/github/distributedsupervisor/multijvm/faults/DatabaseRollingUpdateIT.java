@@ -12,12 +12,21 @@ class DatabaseRollingUpdateIT {
     /** In the recommended set-up. A node with the newest defaults meets both builds with the earlier ones. */
     @Test
     void fromTheLastRelease() throws Exception {
-        try (DatabaseCluster cluster = clusterOf(ClassPaths.LAST_RELEASE, 5)) {
-            cluster.useDefaults(Defaults.V0_4);
+        updateAndRaiseDefaults(ClassPaths.LAST_RELEASE, Defaults.V0_5);
+    }
+
+    @Test
+    void fromTheReleaseBeforeListeners() throws Exception {
+        updateAndRaiseDefaults(ClassPaths.BEFORE_LISTENERS, Defaults.V0_4);
+    }
+
+    private static void updateAndRaiseDefaults(Path release, Defaults ofRelease) throws Exception {
+        try (DatabaseCluster cluster = clusterOf(release, 5)) {
+            cluster.useDefaults(ofRelease);
             startRelease(cluster);
 
             replace(cluster, 0);
-            cluster.useDefaults(Defaults.V0_5);
+            cluster.useDefaults(Defaults.V0_6);
             replace(cluster, 1);
             replace(cluster, 2);
 
