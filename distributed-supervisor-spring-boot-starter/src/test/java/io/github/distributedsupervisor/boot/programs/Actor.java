@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
 import io.github.distributedsupervisor.boot.programs.Attempt.ListedException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Flux;
@@ -22,12 +23,12 @@ interface Actor {
     /** An event, which reaches all children of a type on its node. */
     record Signal(String type, String id) {}
 
-    void call() throws ListedException, CheckedException;
+    void call() throws ListedException, CheckedException, IOException;
 
     @Once
-    void once() throws ListedException, CheckedException;
+    void once() throws ListedException, CheckedException, IOException;
 
-    void keyed(@RequestKey String key) throws ListedException, CheckedException;
+    void keyed(@RequestKey String key) throws ListedException, CheckedException, IOException;
 
     CompletableFuture<Void> callLater() throws ListedException;
 

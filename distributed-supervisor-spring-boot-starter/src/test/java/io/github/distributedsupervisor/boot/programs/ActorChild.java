@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Work;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,40 +67,40 @@ abstract class ActorChild implements Actor, Child, Stateful<List<String>> {
         }
     }
 
-    void hear(Signal signal) throws CheckedException {
+    void hear(Signal signal) throws CheckedException, IOException {
         if (signal.id().equals(script.id)) {
             attempt().run();
         }
     }
 
-    void tick() throws CheckedException {
+    void tick() throws CheckedException, IOException {
         if (script.cue.step.work() == Work.PERIODIC) {
             attempt().run();
         }
     }
 
     @Override
-    public void call() throws CheckedException {
+    public void call() throws CheckedException, IOException {
         attempt().run();
     }
 
     @Override
-    public void once() throws CheckedException {
+    public void once() throws CheckedException, IOException {
         attempt().run();
     }
 
     @Override
-    public void keyed(String key) throws CheckedException {
+    public void keyed(String key) throws CheckedException, IOException {
         attempt().run();
     }
 
     @Override
-    public void onCast(Object message) throws CheckedException {
+    public void onCast(Object message) throws CheckedException, IOException {
         attempt().run();
     }
 
     @Override
-    public void onSchedule(Due due) throws CheckedException {
+    public void onSchedule(Due due) throws CheckedException, IOException {
         attempt().run();
     }
 

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -19,31 +20,31 @@ final class Actors {
 
         @Override
         @Transactional
-        public void call() throws CheckedException {
+        public void call() throws CheckedException, IOException {
             attempt().run();
         }
 
         @Override
         @Transactional
-        public void once() throws CheckedException {
+        public void once() throws CheckedException, IOException {
             attempt().run();
         }
 
         @Override
         @Transactional
-        public void keyed(String key) throws CheckedException {
+        public void keyed(String key) throws CheckedException, IOException {
             attempt().run();
         }
 
         @Override
         @Transactional
-        public void onCast(Object message) throws CheckedException {
+        public void onCast(Object message) throws CheckedException, IOException {
             attempt().run();
         }
 
         @Override
         @Transactional
-        public void onSchedule(Due due) throws CheckedException {
+        public void onSchedule(Due due) throws CheckedException, IOException {
             attempt().run();
         }
     }
@@ -52,7 +53,7 @@ final class Actors {
 
         @Scheduled(fixedRate = 1, timeUnit = TimeUnit.HOURS)
         @Transactional
-        public void hourly() throws CheckedException {
+        public void hourly() throws CheckedException, IOException {
             tick();
         }
     }
@@ -60,7 +61,7 @@ final class Actors {
     @SupervisedChild(value = "PLAIN", onDemand = true, passivateAfter = "1ms")
     static class PlainActor extends ActorChild {
         @EventListener(condition = "#a0.type == 'PLAIN'")
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -69,7 +70,7 @@ final class Actors {
     static class PlainAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.type == 'PLAIN_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -78,7 +79,7 @@ final class Actors {
     @SupervisedChild(value = "DURABLE", onDemand = true, passivateAfter = "1ms")
     static class DurableActor extends ActorChild {
         @EventListener(condition = "#a0.type == 'DURABLE'")
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -88,7 +89,7 @@ final class Actors {
     static class DurableAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.type == 'DURABLE_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -98,7 +99,7 @@ final class Actors {
     static class DurablePeriodicActor extends Periodic {
         @EventListener(condition = "#a0.type == 'DURABLE_PERIODIC'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -107,7 +108,7 @@ final class Actors {
     @SupervisedChild(value = "TRANSACTIONAL", onDemand = true, passivateAfter = "1ms")
     static class TransactionalActor extends ActorChild {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL'")
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -117,7 +118,7 @@ final class Actors {
     static class TransactionalAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -127,7 +128,7 @@ final class Actors {
     static class TransactionalPeriodicActor extends Periodic {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL_PERIODIC'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -135,7 +136,7 @@ final class Actors {
     @SupervisedEntity(value = "DURABLE_ENTITY", passivateAfter = "1ms", transactional = false)
     static class DurableEntityActor extends ActorChild {
         @EventListener(condition = "#a0.type == 'DURABLE_ENTITY'")
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -144,7 +145,7 @@ final class Actors {
     static class DurableEntityAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.type == 'DURABLE_ENTITY_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -152,7 +153,7 @@ final class Actors {
     @SupervisedEntity(value = "TRANSACTIONAL_ENTITY", passivateAfter = "1ms")
     static class TransactionalEntityActor extends ActorChild {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY'")
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }
@@ -161,7 +162,7 @@ final class Actors {
     static class TransactionalEntityAnnotatedActor extends Annotated {
         @EventListener(condition = "#a0.type == 'TRANSACTIONAL_ENTITY_ANNOTATED'")
         @Transactional
-        public void on(Signal signal) throws CheckedException {
+        public void on(Signal signal) throws CheckedException, IOException {
             hear(signal);
         }
     }

@@ -2,12 +2,16 @@ package io.github.distributedsupervisor.boot.programs;
 
 /** What can be seen after a step. A list has the marks of all steps so far. */
 enum Aspect {
+    /** The harm that healthy work has taken. */
+    BYSTANDERS,
     /** Why the step could not be carried out. */
     TROUBLE,
     /** How often the code of the step has run. */
     ATTEMPTS,
     /** The {@link Step.Ending} as the caller sees it. */
     ANSWER,
+    /** Whether the caller has got a {@code ChildInvocationException} in place of the exception. */
+    WRAPPED,
     /** Whether the durable message of the step was set aside as refused. */
     SET_ASIDE,
     /** Whether a send has thrown an {@link IllegalStateException}. */

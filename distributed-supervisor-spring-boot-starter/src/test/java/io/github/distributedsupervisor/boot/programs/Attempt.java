@@ -4,14 +4,18 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.exception.RetryLaterException;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.web.server.ResponseStatusException;
 
 /** The code of the application for one attempt of a step: it makes the effects in their places, and ends as the step says. */
 final class Attempt {
@@ -19,6 +23,8 @@ final class Attempt {
     static class ListedException extends RuntimeException {}
 
     static class CheckedException extends Exception {}
+
+    private static final int UNCOUNTED = 0;
 
     private final Script script;
     private final Script.Cue cue;
@@ -31,7 +37,7 @@ final class Attempt {
     Attempt(Script script, JdbcTemplate jdbc, DistributedSupervisor supervisor, BiConsumer<Effect, String> child) {
         this.script = script;
         this.cue = script.cue;
-        this.number = cue.attempts.incrementAndGet();
+        this.number = cue.keepsFailing() ? UNCOUNTED : cue.attempts.incrementAndGet();
         this.jdbc = jdbc;
         this.supervisor = supervisor;
         this.child = child;
@@ -41,7 +47,12 @@ final class Attempt {
         return new CannotAcquireLockException("deadlock", new SQLException("deadlock", "40P01"));
     }
 
-    void run() throws CheckedException {
+    void run() throws CheckedException, IOException {
+        if (number == UNCOUNTED) {
+            child.accept(Effect.STATE, "failed");
+            cue.troubles.incrementAndGet();
+            throw new ArithmeticException("again and again");
+        }
         makeEffects(Callback.METHOD);
         if (cue.step.callback() != Callback.METHOD) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -101,9 +112,12 @@ final class Attempt {
         }
     }
 
-    private void end() throws CheckedException {
+    private void end() throws CheckedException, IOException {
         switch (number == 1 ? cue.step.ending() : Ending.RESULT) {
-            case RESULT -> {}
+            case RESULT, KEEPS_FAILING -> {}
+            case HANGS, SWALLOWS_INTERRUPTION -> block();
+            case IO_EXCEPTION -> throw new IOException("as the program says");
+            case CLIENT_ERROR -> throw new ResponseStatusException(HttpStatus.CONFLICT);
             case LISTED_EXCEPTION -> throw new ListedException();
             case CHECKED_EXCEPTION -> throw new CheckedException();
             case CRASH -> throw new ArithmeticException("as the program says");
@@ -113,10 +127,30 @@ final class Attempt {
         }
     }
 
+    /** Waits for the relief. After an interruption, only the steps with odd ids restore the flag. */
+    private void block() {
+        cue.troubles.incrementAndGet();
+        boolean over = false;
+        while (!over) {
+            try {
+                over = cue.relief.await(2, TimeUnit.SECONDS);
+                if (!over && TransactionSynchronizationManager.isActualTransactionActive()) {
+                    jdbc.execute("select 1"); // the server would end an idle transaction
+                }
+            } catch (InterruptedException e) {
+                cue.interrupted = true;
+                over = cue.step.ending() == Ending.SWALLOWS_INTERRUPTION;
+            }
+        }
+        if (cue.interrupted && cue.step.id() % 2 == 1) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void endUnchecked() {
         try {
             end();
-        } catch (CheckedException e) {
+        } catch (CheckedException | IOException e) {
             throw new CompletionException(e);
         }
     }

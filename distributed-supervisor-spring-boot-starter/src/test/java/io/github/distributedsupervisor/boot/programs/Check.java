@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What is asked of a program. All but the first compare two of its variants with each other, and so need no model. */
 enum Check {
@@ -23,8 +24,11 @@ enum Check {
     private static final List<Aspect> SAVED =
             List.of(Aspect.STATE, Aspect.REMINDERS, Aspect.ROWS, Aspect.RECEIVED, Aspect.HEARD);
 
+    /** The one aspect to compare. {@code BYSTANDERS} shows what that oracle finds without the model. */
+    private static final @Nullable String ONLY = System.getProperty("programs.aspect");
+
     static Check of(long seed, Program program) {
-        return switch (program.kind().isBean() ? 0 : Math.floorMod(seed, 16)) {
+        return switch (program.kind().isBean() || seed < 0 ? 0 : Math.floorMod(seed, 16)) {
             case 1 -> WITH_REFUSED_CALLS;
             case 2 -> WITH_TRANSACTIONAL;
             case 3 -> BY_MESSAGES;
@@ -36,7 +40,7 @@ enum Check {
         Kind durable = program.kind().isAnnotated() ? Kind.DURABLE_ANNOTATED : Kind.DURABLE;
         Kind transactional = program.kind().isAnnotated() ? Kind.TRANSACTIONAL_ANNOTATED : Kind.TRANSACTIONAL;
         return switch (this) {
-            case MODEL -> againstModel(program, runner.run(program));
+            case MODEL -> againstModel(program, runner.run(program), runner);
             case WITH_REFUSED_CALLS -> compare(program, withRefusedCalls(program), runner);
             case WITH_TRANSACTIONAL ->
                 compare(
@@ -51,8 +55,8 @@ enum Check {
         };
     }
 
-    private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run) {
-        Model model = new Model(program.kind());
+    private static Optional<Mismatch> againstModel(Program program, List<Map<Aspect, Object>> run, Runner runner) {
+        Model model = new Model(program.kind(), runner.defaults());
         for (int i = 0; i < run.size(); i++) {
             Step step = program.steps().get(i);
             Map<Aspect, Object> seen = run.get(i);
@@ -70,13 +74,14 @@ enum Check {
         List<Map<Aspect, Object>> first = runner.run(one);
         List<Map<Aspect, Object>> second = runner.run(other);
         return difference(other, last(other.steps()), SAVED, last(first), last(second))
-                .or(() -> againstModel(one, first))
-                .or(() -> againstModel(other, second));
+                .or(() -> againstModel(one, first, runner))
+                .or(() -> againstModel(other, second, runner));
     }
 
     private Optional<Mismatch> difference(
             Program program, Step step, List<Aspect> aspects, Map<Aspect, Object> expected, Map<Aspect, Object> seen) {
         return aspects.stream()
+                .filter(aspect -> ONLY == null || aspect == Aspect.valueOf(ONLY))
                 .filter(aspect -> expected.containsKey(aspect) && seen.containsKey(aspect))
                 .filter(aspect -> !expected.get(aspect).equals(seen.get(aspect)))
                 .findFirst()

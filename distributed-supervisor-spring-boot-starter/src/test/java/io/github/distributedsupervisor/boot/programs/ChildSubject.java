@@ -15,11 +15,16 @@ import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Takes the steps of a program on a new child. A child takes one turn at a time, so work that has begun is over when a later
@@ -45,7 +50,22 @@ final class ChildSubject implements StarterRunner.Subject {
     }
 
     @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void doHealthyWork() {
+        if (!script.cue.step.ending().blocks()) { // a call may wait for a running turn
+            actor.view();
+        }
+    }
+
+    @Override
     public void take(Step step, Map<Aspect, Object> seen) {
+        if (step.ending() == Ending.KEEPS_FAILING && !step.work().isStored()) {
+            sendBadRequests(step);
+        }
         if (step.has(Effect.ELEMENT)) {
             Viewer viewer = new Viewer(actor.elements());
             work(step, seen);
@@ -82,6 +102,17 @@ final class ChildSubject implements StarterRunner.Subject {
         }
     }
 
+    private void sendBadRequests(Step step) {
+        for (int i = 0; i < Bystanders.BAD_REQUESTS; i++) {
+            if (step.work() == Work.CAST) {
+                supervisor.cast(name, "go");
+            } else {
+                failureOf(step);
+            }
+        }
+        runner.awaitUntil("the bystanders are done", () -> !script.cue.keepsFailing());
+    }
+
     private Actor.View viewWithoutOldMessages() {
         Actor.View view = actor.view();
         if (script.terminated.getAndSet(false)) {
@@ -114,7 +145,9 @@ final class ChildSubject implements StarterRunner.Subject {
     private void work(Step step, Map<Aspect, Object> seen) {
         switch (step.work()) {
             case CALL, ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> {
-                seen.put(Aspect.ANSWER, answerTo(step));
+                Throwable failure = failureOf(step);
+                seen.put(Aspect.ANSWER, failure == null ? Ending.RESULT : endingOf(failure));
+                seen.put(Aspect.WRAPPED, failure instanceof ChildInvocationException);
                 if (!kind.isPlain()) {
                     runner.ofOtherNode(script).ifPresent(rows -> seen.put(Aspect.SAVED_AT_ANSWER, savedState(rows)));
                 }
@@ -171,25 +204,25 @@ final class ChildSubject implements StarterRunner.Subject {
     private void send(Step step) {
         try {
             invoke(supervisor.messages().to(kind.name(), script.id, Actor.class), step);
-        } catch (CheckedException e) {
+        } catch (CheckedException | IOException e) {
             throw new IllegalStateException("a send has run the method", e);
         }
     }
 
-    private Object answerTo(Step step) {
+    private @Nullable Throwable failureOf(Step step) {
         try {
             if (step.returnsFuture()) {
                 invokeLater(step);
             } else {
                 invoke(actor, step);
             }
-            return Ending.RESULT;
-        } catch (CheckedException | RuntimeException e) {
-            return endingOf(e instanceof CompletionException ? e.getCause() : e);
+            return null;
+        } catch (CheckedException | IOException | RuntimeException e) {
+            return e instanceof CompletionException ? e.getCause() : e;
         }
     }
 
-    private static void invoke(Actor target, Step step) throws CheckedException {
+    private static void invoke(Actor target, Step step) throws CheckedException, IOException {
         switch (step.work()) {
             case KEYED_CALL, KEYED_MESSAGE -> target.keyed(step.requestKey());
             case ONCE_CALL -> target.once();
@@ -214,6 +247,14 @@ final class ChildSubject implements StarterRunner.Subject {
             return Ending.LISTED_EXCEPTION;
         } else if (failure instanceof CheckedException) {
             return Ending.CHECKED_EXCEPTION;
+        } else if (failure instanceof IOException) {
+            return Ending.IO_EXCEPTION;
+        } else if (failure instanceof ResponseStatusException) {
+            return Ending.CLIENT_ERROR;
+        } else if (failure instanceof ArithmeticException
+                || failure instanceof CannotAcquireLockException
+                || failure instanceof TransactionSystemException) {
+            return Ending.CRASH;
         } else if (failure instanceof RetryLaterException) {
             return Ending.RETRY_LATER;
         }

@@ -2,8 +2,11 @@ package io.github.distributedsupervisor.boot.programs;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.time.Duration;
@@ -12,11 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,12 +28,14 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     final SupervisorCluster cluster;
     final JdbcTemplate jdbc;
 
-    private final Queue<String> freeJobs = new ConcurrentLinkedQueue<>(Jobs.BEANS);
-    private final Semaphore jobPermits = new Semaphore(Jobs.BEANS.size());
+    final Loans jobs = new Loans(Jobs.BEANS);
+    private final Loans bookers = new Loans(Listeners.forLoan(Kind.TRANSACTIONAL_LISTENER));
+    private final Loans mailers = new Loans(Listeners.forLoan(Kind.LISTENER));
+    private final Bystanders bystanders = new Bystanders(this);
     private final String clusterName;
 
-    ClusterRunner(List<String> database, String... overrides) {
-        cluster = Stage.start(2, database, overrides);
+    ClusterRunner(int nodes, List<String> database, String... overrides) {
+        cluster = Stage.start(nodes, database, overrides);
         jdbc = cluster.node(0).applicationContext().getBean(JdbcTemplate.class);
         clusterName = cluster.node(0)
                 .applicationContext()
@@ -41,9 +43,42 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
                 .getRequiredProperty("distributed-supervisor.cluster.name");
     }
 
-    static void assertProgramsHold(List<String> database, int usualCount) {
-        try (ClusterRunner runner = new ClusterRunner(database, "history-size=0")) {
+    static void assertProgramsHold(List<String> database, String defaults, int usualCount) {
+        try (ClusterRunner runner = new ClusterRunner(1, database, "history-size=0", "defaults=" + defaults)) {
             runner.assertProgramsHold(usualCount);
+        }
+    }
+
+    /** Lets the second node join. Later, its rebalance would end the timers and streams of other programs. */
+    @Override
+    void prepare(Search search) {
+        if (hasBystanders()) {
+            for (List<Long> seeds : search.seedsOfJoins()) {
+                boolean again = cluster.nodes().size() > 1;
+                if (again) {
+                    cluster.stop(1);
+                }
+                Join join = new Join(() -> again ? cluster.start(1) : cluster.start(), seeds.size());
+                bystanders.during(join, () -> search.checkDuringJoin(seeds));
+            }
+        }
+        if (cluster.nodes().size() == 1) {
+            Clusters.withoutWeb(cluster::start);
+        }
+        cluster.awaitSettled();
+    }
+
+    @Override
+    public boolean hasBystanders() {
+        return defaults().includes(Defaults.V0_6);
+    }
+
+    @Override
+    void take(Kind kind, Subject subject, Script.Cue cue, Map<Aspect, Object> seen) {
+        if (cue.step.ending() != Step.Ending.RESULT && hasBystanders()) {
+            bystanders.accompany(kind, subject, cue, seen);
+        } else {
+            subject.take(cue.step, seen);
         }
     }
 
@@ -68,8 +103,11 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
     }
 
     @Override
-    Subject beanSubject(Program.Kind kind, Script script) {
-        return kind.isJob() ? new JobSubject(this, kind, script) : new Listeners.Subject(this, script);
+    Subject beanSubject(Program program, Script script) {
+        Kind kind = program.kind();
+        return kind.isJob()
+                ? new JobSubject(this, kind, script)
+                : new ListenerSubject(this, program, script, kind.isTransactional() ? bookers : mailers);
     }
 
     @Override
@@ -162,16 +200,6 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
         }
     }
 
-    String borrowJobs() {
-        jobPermits.acquireUninterruptibly();
-        return freeJobs.remove();
-    }
-
-    void giveBack(String jobs) {
-        freeJobs.add(jobs);
-        jobPermits.release();
-    }
-
     /** Needs no further thread, and leaves the JVM's handler of uncaught exceptions alone, because many wait at once. */
     static void until(String what, Callable<Boolean> condition) {
         await(what)
@@ -183,6 +211,7 @@ final class ClusterRunner extends StarterRunner implements AutoCloseable {
 
     @Override
     public void close() {
+        bystanders.close();
         cluster.close();
     }
 }

@@ -41,17 +41,34 @@ final class Generator {
     private final Kind kind;
     private final List<Step> steps = new ArrayList<>();
 
-    private Generator(long seed) {
+    private Generator(long seed, List<Kind> kinds) {
         random = new SplittableRandom(seed);
-        kind = oneOf(KINDS);
+        kind = oneOf(kinds);
     }
 
     static Program program(long seed) {
-        Generator generator = new Generator(seed);
+        Generator generator = new Generator(seed, KINDS);
         for (int left = generator.oneOf(LENGTHS); left > 0; left--) {
             generator.steps.add(generator.step());
         }
         return new Program(generator.kind, List.copyOf(generator.steps));
+    }
+
+    /** Makes a program of one step that hangs. Half of any four consecutive seeds give listeners. */
+    static Program hanging(long seed) {
+        List<Kind> kinds = switch (Math.floorMod(seed, 4)) {
+            case 0 -> List.of(Kind.LISTENER);
+            case 1 -> List.of(Kind.TRANSACTIONAL_LISTENER);
+            case 2 -> KINDS.stream().filter(Kind::isEntity).toList();
+            default -> KINDS.stream().filter(each -> !each.isListener()).toList();
+        };
+        Generator generator = new Generator(seed, kinds);
+        return Stream.generate(generator::step)
+                .map(step -> new Program(
+                        generator.kind, List.of(step.with(Ending.HANGS).with(Then.STAY))))
+                .filter(Program::isValid)
+                .findFirst()
+                .orElseThrow();
     }
 
     private Step step() {
@@ -66,7 +83,9 @@ final class Generator {
         Step step = new Step(
                 id, work, oneOf(List.of("a", "a", "a", "b")), effects, Callback.METHOD, Ending.RESULT, Then.STAY);
         step = valid(List.of(Callback.values()), step::with);
-        step = valid(ENDINGS, step::with);
+        // a lasting ending takes seconds, so it is rarer
+        boolean mayLast = kind.isEntity() || random.nextInt(3) == 0;
+        step = valid(ENDINGS.stream().filter(each -> mayLast || !each.lasts()).toList(), step::with);
         return valid(THENS, step::with);
     }
 

@@ -27,9 +27,14 @@ final class JobSubject implements StarterRunner.Subject {
         this.runner = runner;
         this.operations = runner.cluster.supervisor(0).operations();
         this.script = script;
-        this.bean = runner.borrowJobs();
+        this.bean = runner.jobs.borrow();
         this.name = bean + (kind.isTransactional() ? ".transactional" : ".plain");
         Script.RUNNING.put(name, script);
+    }
+
+    @Override
+    public String name() {
+        return name;
     }
 
     @Override
@@ -65,6 +70,6 @@ final class JobSubject implements StarterRunner.Subject {
     @Override
     public void close() {
         Script.RUNNING.remove(name);
-        runner.giveBack(bean);
+        runner.jobs.giveBack(bean);
     }
 }

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
 import io.github.distributedsupervisor.boot.once.ScheduledRun;
 import io.github.distributedsupervisor.boot.programs.Attempt.CheckedException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -39,18 +40,18 @@ class Jobs {
     @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
     @OncePerCluster
     @Transactional
-    public void plain() throws CheckedException {
+    public void plain() throws CheckedException, IOException {
         attempt();
     }
 
     @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
     @OncePerCluster(transactional = true)
     @Transactional
-    public void transactional() throws CheckedException {
+    public void transactional() throws CheckedException, IOException {
         attempt();
     }
 
-    private void attempt() throws CheckedException {
+    private void attempt() throws CheckedException, IOException {
         Script script = Script.RUNNING.get(ScheduledRun.current().orElseThrow().name());
         script.cue.watchTransaction();
         new Attempt(script, jdbc, supervisor.getObject(), (effect, mark) -> {}).run();

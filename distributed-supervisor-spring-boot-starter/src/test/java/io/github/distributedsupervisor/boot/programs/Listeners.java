@@ -2,17 +2,19 @@ package io.github.distributedsupervisor.boot.programs;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.DurableEventListener;
+import io.github.distributedsupervisor.boot.programs.Program.Kind;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.context.ApplicationContext;
+import java.util.stream.IntStream;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** One durable listener gets the events of all programs, and another takes their steps. */
+/** One durable listener gets the events of all programs, and the others take their steps. */
 class Listeners {
 
     /** The context of each node, by a bean that each attempt has. */
@@ -23,7 +25,7 @@ class Listeners {
 
     record Happened(String program, String mark) {}
 
-    record Go(String program) {}
+    record Go(String listener, String program) {}
 
     Listeners(JdbcTemplate jdbc, DistributedSupervisor supervisor, ApplicationEventPublisher publisher) {
         this.jdbc = jdbc;
@@ -43,40 +45,75 @@ class Listeners {
     }
 
     @Transactional
-    @DurableEventListener("actor")
-    void act(Go event) throws Attempt.CheckedException {
-        Script script = Script.RUNNING.get(event.program());
-        script.cue.watchTransaction();
-        new Attempt(script, jdbc, supervisor, (effect, mark) -> {}).run();
+    @DurableEventListener(value = "booker", condition = "#a0.listener == 'booker'")
+    void booker(Go event) throws Exception {
+        act(event);
     }
 
-    record Subject(ClusterRunner runner, Script script) implements StarterRunner.Subject {
+    @Transactional
+    @DurableEventListener(value = "booker1", condition = "#a0.listener == 'booker1'")
+    void booker1(Go event) throws Exception {
+        act(event);
+    }
 
-        @Override
-        public void take(Step step, Map<Aspect, Object> seen) {
-            Script.RUNNING.put(script.id, script);
-            long row = publish(runner, new Go(script.id));
-            ClusterRunner.until(
-                    "the event is done",
-                    () -> runner.jdbc
-                                    .queryForList("select id from supervised_message where id = ? and due_at >= 0", row)
-                                    .isEmpty()
-                            && script.cue.openTransactions.get() == 0);
-            seen.put(Aspect.SET_ASIDE, runner.jdbc.update("delete from supervised_message where id = ?", row) > 0);
-        }
+    @Transactional
+    @DurableEventListener(value = "booker2", condition = "#a0.listener == 'booker2'")
+    void booker2(Go event) throws Exception {
+        act(event);
+    }
 
-        private static synchronized long publish(ClusterRunner runner, Go event) {
-            ApplicationContext context = runner.cluster.node(0).applicationContext();
-            return context.getBean(TransactionTemplate.class).execute(status -> {
-                context.publishEvent(event);
-                return runner.jdbc.queryForObject(
-                        "select max(id) from supervised_message where receiver = 'actor:events'", Long.class);
-            });
-        }
+    @Transactional
+    @DurableEventListener(value = "booker3", condition = "#a0.listener == 'booker3'")
+    void booker3(Go event) throws Exception {
+        act(event);
+    }
 
-        @Override
-        public void close() {
-            Script.RUNNING.remove(script.id);
+    @Transactional
+    @DurableEventListener(value = "booker4", condition = "#a0.listener == 'booker4'")
+    void booker4(Go event) throws Exception {
+        act(event);
+    }
+
+    @DurableEventListener(value = "mailer", condition = "#a0.listener == 'mailer'")
+    void mailer(Go event) throws Exception {
+        act(event);
+    }
+
+    @DurableEventListener(value = "mailer1", condition = "#a0.listener == 'mailer1'")
+    void mailer1(Go event) throws Exception {
+        act(event);
+    }
+
+    @DurableEventListener(value = "mailer2", condition = "#a0.listener == 'mailer2'")
+    void mailer2(Go event) throws Exception {
+        act(event);
+    }
+
+    @DurableEventListener(value = "mailer3", condition = "#a0.listener == 'mailer3'")
+    void mailer3(Go event) throws Exception {
+        act(event);
+    }
+
+    @DurableEventListener(value = "mailer4", condition = "#a0.listener == 'mailer4'")
+    void mailer4(Go event) throws Exception {
+        act(event);
+    }
+
+    /** The listener that the programs of a kind share. */
+    static String shared(Kind kind) {
+        return kind.isTransactional() ? "booker" : "mailer";
+    }
+
+    /** The listeners that one program at a time may move, block or restart. */
+    static List<String> forLoan(Kind kind) {
+        return IntStream.rangeClosed(1, 4).mapToObj(i -> shared(kind) + i).toList();
+    }
+
+    private void act(Go event) throws Exception {
+        Script script = Script.RUNNING.get(event.program());
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            script.cue.watchTransaction();
         }
+        new Attempt(script, jdbc, supervisor, (effect, mark) -> {}).run();
     }
 }

@@ -52,10 +52,16 @@ final class LocalRunner extends StarterRunner {
     }
 
     @Override
-    Subject beanSubject(Program.Kind kind, Script script) {
+    Subject beanSubject(Program program, Script script) {
+        Program.Kind kind = program.kind();
         String name = !kind.isJob() ? script.id : kind.isTransactional() ? "jobs0.transactional" : "jobs0.plain";
         Script.RUNNING.put(name, script);
         return new Subject() {
+            @Override
+            public String name() {
+                return name;
+            }
+
             @Override
             public void take(Step step, Map<Aspect, Object> seen) {
                 if (kind.isJob()) {
@@ -66,9 +72,9 @@ final class LocalRunner extends StarterRunner {
                         throw new IllegalStateException(failure);
                     }
                 } else {
-                    context.publishEvent(new Listeners.Go(name));
-                    awaitMessages("actor:events");
-                    seen.put(Aspect.SET_ASIDE, discardRefused("actor:events"));
+                    context.publishEvent(new Listeners.Go(Listeners.shared(kind), name));
+                    awaitMessages(Listeners.shared(kind) + ":events");
+                    seen.put(Aspect.SET_ASIDE, discardRefused(Listeners.shared(kind) + ":events"));
                 }
             }
 

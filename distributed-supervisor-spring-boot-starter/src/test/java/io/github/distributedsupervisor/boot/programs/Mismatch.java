@@ -12,6 +12,8 @@ record Mismatch(Check check, Program program, Step step, Aspect aspect, Object e
                 ? List.of(check, aspect)
                 : List.of(
                         aspect,
+                        program.kind().isListener(),
+                        program.kind().isEntity(),
                         program.kind().isTransactional(),
                         step.work().isCall() ? Work.CALL : step.work(),
                         step.callback(),

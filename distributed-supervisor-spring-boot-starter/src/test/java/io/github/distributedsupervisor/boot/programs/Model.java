@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 final class Model {
 
     private final Kind kind;
+    private final Defaults defaults;
     private final List<String> state = new ArrayList<>();
     private final Set<String> reminders = new TreeSet<>();
     private final List<String> rows = new ArrayList<>();
@@ -27,7 +29,8 @@ final class Model {
     private List<String> saved = List.of();
     private int crashes;
 
-    Model(Kind kind) {
+    Model(Kind kind, Defaults defaults) {
+        this.defaults = defaults;
         this.kind = kind;
     }
 
@@ -40,12 +43,13 @@ final class Model {
         Map<Aspect, Object> expected = new EnumMap<>(Aspect.class);
         Ending receipt = step.work().isKeyed() ? receipts.get(step.requestKey()) : null;
         expected.putAll(Map.of(Aspect.TROUBLE, "none", Aspect.SET_ASIDE, false, Aspect.SEND_REFUSED, false));
+        expected.put(Aspect.BYSTANDERS, List.of());
         if (receipt != null) {
             expected.putAll(Map.of(Aspect.ATTEMPTS, 0, Aspect.ANSWER, receipt, Aspect.ELEMENT_SEEN, false));
             expected.put(Aspect.SET_ASIDE, receipt != Ending.RESULT);
         } else {
             boolean maySend =
-                    step.callback() == Callback.THEN_RUN ? !sendWasRefused : kind.isTransactional() || kind.isJob();
+                    step.callback() == Callback.THEN_RUN ? !sendWasRefused : kind.isTransactional() || kind.isBean();
             run(step, maySend, expected);
         }
         if (step.work() == Work.TWO_ONCE_CALLS) {
@@ -85,8 +89,9 @@ final class Model {
     }
 
     private void run(Step step, boolean maySend, Map<Aspect, Object> expected) {
-        Rules first = new Rules(kind, step, step.ending());
-        Rules last = first.isRepeated() ? new Rules(kind, step, Ending.RESULT) : first;
+        boolean succeedsLate = step.ending() == Ending.HANGS || step.ending() == Ending.KEEPS_FAILING;
+        Rules first = new Rules(defaults, kind, step, succeedsLate ? Ending.RESULT : step.ending());
+        Rules last = first.isRepeated() ? new Rules(defaults, kind, step, Ending.RESULT) : first;
         attempt(first, step.id() + ".1", maySend);
         if (first.isRepeated()) {
             attempt(last, step.id() + ".2", maySend);
@@ -96,6 +101,9 @@ final class Model {
         }
         expected.put(Aspect.ATTEMPTS, first.isRepeated() ? 2 : 1);
         expected.put(Aspect.ANSWER, last.answer());
+        if (last.ending() == Ending.CRASH) {
+            expected.put(Aspect.WRAPPED, !last.failsLikeABean());
+        }
         expected.put(Aspect.SET_ASIDE, last.ending() != Ending.RESULT);
         expected.put(Aspect.SEND_REFUSED, !maySend && last.reaches(Effect.SEND));
         if (!kind.isPlain() || first.keepsTurn()) { // the elements of a plain child do not wait for the end of its turn

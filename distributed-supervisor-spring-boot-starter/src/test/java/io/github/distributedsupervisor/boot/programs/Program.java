@@ -25,6 +25,8 @@ record Program(Kind kind, List<Step> steps) {
         TRANSACTIONAL_ENTITY_ANNOTATED,
         /** Its events are its messages. */
         TRANSACTIONAL_LISTENER,
+        /** Has no transaction, so each of its effects is saved at once. */
+        LISTENER,
         JOB,
         TRANSACTIONAL_JOB;
 
@@ -33,7 +35,11 @@ record Program(Kind kind, List<Step> steps) {
         }
 
         boolean isBean() {
-            return isJob() || this == TRANSACTIONAL_LISTENER;
+            return isJob() || isListener();
+        }
+
+        boolean isListener() {
+            return this == LISTENER || this == TRANSACTIONAL_LISTENER;
         }
 
         boolean isPlain() {
@@ -45,7 +51,11 @@ record Program(Kind kind, List<Step> steps) {
         }
 
         boolean isAnnotated() {
-            return this != PLAIN && this != DURABLE && this != TRANSACTIONAL && !name().endsWith("ENTITY");
+            return this != PLAIN
+                    && this != DURABLE
+                    && this != TRANSACTIONAL
+                    && this != LISTENER
+                    && !name().endsWith("ENTITY");
         }
 
         boolean isPeriodic() {
@@ -73,18 +83,16 @@ record Program(Kind kind, List<Step> steps) {
                 && switch (effect) {
                     case SEND -> true;
                     case SQL -> !kind.isEntity() || !kind.isTransactional() || step.hasTransactionIn(kind);
-                    case PUBLISH -> kind.isTransactional() || kind.isJob();
+                    case PUBLISH -> kind.isTransactional() || kind.isBean();
                     case DELAYED_SEND -> kind.isTransactional() && !kind.isBean();
                     case STATE, REMINDER, ELEMENT, TERMINATION -> !kind.isBean();
                 };
     }
 
     private boolean allowsWork(Step step) {
-        if (kind == Kind.TRANSACTIONAL_LISTENER) {
-            return step.work() == Work.MESSAGE && step.then() == Then.STAY;
-        }
-        if (kind.isJob()) {
-            return step.work() == Work.JOB && (step.then() == Then.STAY || step.then() == Then.MOVE);
+        if (kind.isBean()) {
+            return step.work() == (kind.isJob() ? Work.JOB : Work.MESSAGE)
+                    && (step.then() == Then.STAY || step.then() == Then.MOVE);
         }
         return switch (step.work()) {
             case CALL, CAST, EVENT, REMINDER, TIMER, CONSUME, CANCELLATION -> true;
@@ -110,10 +118,33 @@ record Program(Kind kind, List<Step> steps) {
     private boolean allowsEnding(Step step) {
         return switch (step.ending()) {
             case RESULT -> true;
-            case CHECKED_EXCEPTION -> !step.work().isLambda();
+            case CHECKED_EXCEPTION, IO_EXCEPTION -> !step.work().isLambda();
+            case CLIENT_ERROR ->
+                (kind.isEntity() || kind.isListener()) && !step.work().isLambda();
+            case HANGS -> canLast(step);
+            case KEEPS_FAILING ->
+                canLast(step) && (kind.isEntity() || step.work().isMessage());
+            case SWALLOWS_INTERRUPTION -> canLast(step) && step.work().isStored();
             case FAILED_COMMIT -> step.hasTransactionIn(kind);
             case LISTED_EXCEPTION, CRASH, RETRY_LATER, CONFLICT -> step.work() != Work.CANCELLATION;
         };
+    }
+
+    /** Leaves out work that a receipt could skip, and what ends with an instance. */
+    private static boolean canLast(Step step) {
+        return switch (step.work()) {
+            case CALL, ONCE_CALL, CAST, MESSAGE, REMINDER, JOB ->
+                !step.returnsFuture() && !step.has(Step.Effect.ELEMENT);
+            default -> false;
+        };
+    }
+
+    Program withoutLastingEndings() {
+        return new Program(
+                kind,
+                steps.stream()
+                        .map(step -> step.ending().lasts() ? step.with(Step.Ending.RESULT) : step)
+                        .toList());
     }
 
     @Override

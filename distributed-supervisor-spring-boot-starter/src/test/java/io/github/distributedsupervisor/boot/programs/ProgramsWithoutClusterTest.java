@@ -14,8 +14,7 @@ import org.springframework.test.annotation.DirtiesContext;
         properties = {
             "distributed-supervisor.defaults=v0.6",
             "distributed-supervisor.cluster.type=database",
-            "distributed-supervisor.answers=io.github.distributedsupervisor.boot.programs.Attempt$ListedException",
-            "distributed-supervisor.restart.backoff.initial=10ms"
+            "distributed-supervisor.answers=io.github.distributedsupervisor.boot.programs.Attempt$ListedException"
         })
 class ProgramsWithoutClusterTest {
 

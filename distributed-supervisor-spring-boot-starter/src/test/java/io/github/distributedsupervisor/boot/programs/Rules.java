@@ -1,12 +1,36 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Program.Kind;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.boot.programs.Step.Ending;
 import io.github.distributedsupervisor.boot.programs.Step.Work;
 
 /** What the manual says about one attempt of a step. It knows nothing of the library. */
-record Rules(Kind kind, Step step, Ending ending) {
+record Rules(Defaults defaults, Kind kind, Step step, Ending ending) {
+
+    /** Whether an unexpected exception fails only its own turn. */
+    boolean failsLikeABean() {
+        return kind.isEntity() && defaults.includes(Defaults.V0_6);
+    }
+
+    /** Whether an exception that would be the answer to a call is a failure of this work. */
+    private boolean failsWithoutCaller() {
+        if (!defaults.includes(Defaults.V0_6)) {
+            return kind.isListener() && ending == Ending.CLIENT_ERROR;
+        }
+        if (kind.isListener()) {
+            return isBusinessException();
+        }
+        if (kind.isEntity() && step.work() == Work.REMINDER) {
+            return isBusinessException() && ending != Ending.LISTED_EXCEPTION;
+        }
+        return step.work().isMessage() && ending == Ending.IO_EXCEPTION;
+    }
+
+    private boolean isBusinessException() {
+        return ending.isChecked() || ending == Ending.LISTED_EXCEPTION || ending == Ending.CLIENT_ERROR;
+    }
 
     /** Whether the code itself has crashed the child. */
     boolean crashes() {
@@ -17,11 +41,14 @@ record Rules(Kind kind, Step step, Ending ending) {
             case CRASH -> true;
             case CONFLICT -> !kind.isTransactional();
             case LISTED_EXCEPTION, RETRY_LATER -> step.work().isLambda();
-            case RESULT, CHECKED_EXCEPTION, FAILED_COMMIT -> false;
+            default -> false;
         };
     }
 
     boolean countsTowardsQuarantine() {
+        if (failsLikeABean()) {
+            return false;
+        }
         return switch (step.work()) {
             case MESSAGE, KEYED_MESSAGE, JOB -> false;
             case REMINDER, EVENT -> crashes() || ending == Ending.FAILED_COMMIT;
@@ -32,8 +59,10 @@ record Rules(Kind kind, Step step, Ending ending) {
 
     /** Spring's rules decide on the transaction of a method, but any exception rolls a durable message back. */
     private boolean commits() {
-        return ending == Ending.RESULT
-                || (ending == Ending.CHECKED_EXCEPTION && !step.work().isMessage());
+        if (ending == Ending.SWALLOWS_INTERRUPTION || (ending.isChecked() && failsWithoutCaller())) {
+            return !kind.isTransactional(); // the library can roll back only a transaction of its own
+        }
+        return ending == Ending.RESULT || (ending.isChecked() && !step.work().isMessage());
     }
 
     /** Whether the code for an effect is reached at all. */
@@ -57,13 +86,17 @@ record Rules(Kind kind, Step step, Ending ending) {
     }
 
     boolean keepsTurn() {
+        if (kind == Kind.LISTENER) {
+            return true;
+        }
         if (kind.isJob() || step.work().isMessage() || (kind.isTransactional() && step.hasTransactionIn(kind))) {
             return commits();
         }
         return switch (ending) {
-            case RESULT, CRASH -> !crashes();
-            case CHECKED_EXCEPTION, LISTED_EXCEPTION ->
-                kind.isEntity() ? commits() && step.hasTransactionIn(kind) : !crashes();
+            case SWALLOWS_INTERRUPTION -> kind.isPlain();
+            case RESULT, HANGS, KEEPS_FAILING, CRASH -> !crashes();
+            case CHECKED_EXCEPTION, IO_EXCEPTION, LISTED_EXCEPTION, CLIENT_ERROR ->
+                kind.isEntity() ? isAnswer() && commits() && step.hasTransactionIn(kind) : !crashes();
             case CONFLICT -> !crashes() && !kind.isTransactional();
             case RETRY_LATER -> kind.isPlain() && !crashes();
             case FAILED_COMMIT -> false;
@@ -71,7 +104,7 @@ record Rules(Kind kind, Step step, Ending ending) {
     }
 
     boolean isAnswer() {
-        return ending == Ending.RESULT || ending == Ending.LISTED_EXCEPTION || ending == Ending.CHECKED_EXCEPTION;
+        return ending == Ending.RESULT || (isBusinessException() && !failsWithoutCaller());
     }
 
     boolean isRepeated() {
@@ -79,7 +112,10 @@ record Rules(Kind kind, Step step, Ending ending) {
             case MESSAGE, KEYED_MESSAGE -> !isAnswer();
             case REMINDER -> !isAnswer() && !keeps(Effect.TERMINATION);
             case ONCE_CALL, TWO_ONCE_CALLS, KEYED_CALL -> ending == Ending.CONFLICT && kind.isTransactional();
-            case JOB -> ending == Ending.RETRY_LATER || (ending == Ending.CONFLICT && kind.isTransactional());
+            case JOB ->
+                ending == Ending.SWALLOWS_INTERRUPTION
+                        || ending == Ending.RETRY_LATER
+                        || (ending == Ending.CONFLICT && kind.isTransactional());
             case PERIODIC -> countsTowardsQuarantine(); // its schedule begins anew after a crash
             case CALL, CAST, EVENT, TIMER, CONSUME, CANCELLATION -> false;
         };

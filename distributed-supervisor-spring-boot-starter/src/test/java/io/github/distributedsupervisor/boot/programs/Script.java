@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -42,10 +43,21 @@ final class Script {
         /** Holds back the future of the child until the runner has made all calls of the step. */
         final CompletableFuture<Boolean> called = new CompletableFuture<>();
 
+        /** How often the code has reached its lasting ending. */
+        final AtomicInteger troubles = new AtomicInteger();
+
+        /** Ends a lasting ending. */
+        final CountDownLatch relief = new CountDownLatch(1);
+
+        volatile boolean interrupted;
         volatile boolean sendRefused;
 
         Cue(Step step) {
             this.step = step;
+        }
+
+        boolean keepsFailing() {
+            return step.ending() == Step.Ending.KEEPS_FAILING && relief.getCount() > 0;
         }
 
         void watchTransaction() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the programs of the seeds 1 to {@code -Dprograms}, or only that of {@code -Dprograms.seed}. */
 final class Search {
@@ -21,28 +23,46 @@ final class Search {
     /** Ends the search early, because each failure may have cost a timeout. */
     private static final int MOST_FAILURES = 200;
 
+    private static final int PROGRAMS_PER_JOIN = 6_000;
+
     private record Failure(long seed, Mismatch mismatch) {}
 
     private final Runner runner;
     private final AtomicInteger checked = new AtomicInteger();
     private final AtomicInteger failed = new AtomicInteger();
 
-    Search(Runner runner) {
+    private final List<Failure> duringJoins = new ArrayList<>();
+    private final @Nullable Long only = Long.getLong("programs.seed");
+    private final int count;
+
+    Search(Runner runner, int usualCount) {
         this.runner = runner;
+        this.count = Integer.getInteger("programs", usualCount);
+    }
+
+    /** The seeds of the programs that hang during each join. They are negative. */
+    List<List<Long>> seedsOfJoins() {
+        if (only != null) {
+            return only < 0 ? List.of(List.of(only)) : List.of();
+        }
+        return LongStream.rangeClosed(0, count / PROGRAMS_PER_JOIN)
+                .mapToObj(join -> LongStream.rangeClosed(1, Bystanders.MAX_BLOCKED)
+                        .mapToObj(i -> -(join * Bystanders.MAX_BLOCKED + i))
+                        .toList())
+                .toList();
+    }
+
+    void checkDuringJoin(List<Long> seeds) {
+        duringJoins.addAll(checkAll(seeds));
     }
 
     /** Fails with one shrunk program for each kind of mismatch. */
-    void assertProgramsHold(int usualCount) {
-        Long only = Long.getLong("programs.seed");
-        List<Long> seeds = only != null
-                ? List.of(only)
-                : LongStream.rangeClosed(1, Integer.getInteger("programs", usualCount))
-                        .boxed()
-                        .toList();
+    void assertProgramsHold() {
+        LongStream seeds =
+                only != null ? LongStream.of(only).filter(seed -> seed >= 0) : LongStream.rangeClosed(1, count);
         long began = System.nanoTime();
-        List<Failure> failures = concurrently(seeds, this::check).stream()
-                .flatMap(Optional::stream)
-                .toList();
+        List<Failure> failures = new ArrayList<>(duringJoins);
+        failures.addAll(checkAll(seeds.boxed().toList()));
         System.out.printf("%d programs took %d ms%n", checked.get(), (System.nanoTime() - began) / 1_000_000);
         if (!failures.isEmpty()) {
             throw new AssertionError(failed + " of " + checked + " programs have failed:"
@@ -52,11 +72,22 @@ final class Search {
         }
     }
 
+    private List<Failure> checkAll(List<Long> seeds) {
+        return concurrently(seeds, this::check).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Program programOf(long seed) {
+        Program program = seed < 0 ? Generator.hanging(seed) : Generator.program(seed);
+        return runner.hasBystanders() ? program : program.withoutLastingEndings();
+    }
+
     private Optional<Failure> check(long seed) {
         if (failed.get() >= MOST_FAILURES) {
             return Optional.empty();
         }
-        Program program = Generator.program(seed);
+        Program program = programOf(seed);
         Optional<Mismatch> mismatch = Check.of(seed, program).apply(program, runner);
         checked.incrementAndGet();
         mismatch.ifPresent(found -> failed.incrementAndGet());
@@ -65,7 +96,10 @@ final class Search {
 
     private Failure shrink(Failure failure) {
         Mismatch mismatch = failure.mismatch();
-        Program program = mismatch.check() == Check.MODEL ? mismatch.program() : Generator.program(failure.seed());
+        if (mismatch.step().ending().lasts()) {
+            return failure; // each try could cost a timeout
+        }
+        Program program = mismatch.check() == Check.MODEL ? mismatch.program() : programOf(failure.seed());
         return new Failure(failure.seed(), Shrinker.shrink(program, mismatch, runner));
     }
 

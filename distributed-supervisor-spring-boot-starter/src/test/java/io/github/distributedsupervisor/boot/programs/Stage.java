@@ -82,9 +82,11 @@ class Stage {
                 aspect.name());
     }
 
-    /** Delays are short and time limits long, so that a busy machine changes no result. */
+    /** Starts nodes with the shipped back-off, and with time limits that a busy machine keeps. */
     static SupervisorCluster start(int nodes, List<String> database, String... overrides) {
         List<String> properties = new ArrayList<>(database);
+        properties.add("spring.datasource.hikari.maximum-pool-size=" + 2 * (Bystanders.MAX_BLOCKED + 4));
+        properties.add("spring.datasource.hikari.minimum-idle=4");
         Stream.concat(
                         Stream.of(
                                 "defaults=v0.6",
@@ -94,8 +96,7 @@ class Stage {
                                 "cluster.name=programs-" + UUID.randomUUID(),
                                 "answers=" + ListedException.class.getName(),
                                 "sweep-interval=300ms",
-                                "messages.initial-delay=10ms",
-                                "restart.backoff.initial=10ms",
+                                "drain-timeout=5s",
                                 "lease=10s",
                                 "call-timeout=60s"),
                         Stream.of(overrides))

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.programs;
 
+import io.github.distributedsupervisor.Defaults;
 import io.github.distributedsupervisor.boot.programs.Step.Effect;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContext;
@@ -18,6 +20,11 @@ abstract class StarterRunner implements Runner {
 
     /** The child or job of one program. */
     interface Subject extends AutoCloseable {
+
+        String name();
+
+        /** Makes a valid call or event for this very subject, and returns when it has succeeded. */
+        default void doHealthyWork() {}
 
         /** Returns when the step is over, with all its repetitions. */
         void take(Step step, Map<Aspect, Object> seen);
@@ -33,7 +40,7 @@ abstract class StarterRunner implements Runner {
     /** Reads the rows; empty where there are none. */
     abstract Optional<SupervisorOperations> ofOtherNode(Script script);
 
-    abstract Subject beanSubject(Program.Kind kind, Script script);
+    abstract Subject beanSubject(Program program, Script script);
 
     abstract void awaitUntil(String what, Callable<Boolean> condition);
 
@@ -53,6 +60,20 @@ abstract class StarterRunner implements Runner {
 
     abstract void moveAway(String child, String from);
 
+    /** Runs what must come before the other programs. */
+    void prepare(Search search) {}
+
+    void take(Program.Kind kind, Subject subject, Script.Cue cue, Map<Aspect, Object> seen) {
+        subject.take(cue.step, seen);
+    }
+
+    @Override
+    public Defaults defaults() {
+        return Binder.get(context().getEnvironment())
+                .bind("distributed-supervisor.defaults", Defaults.class)
+                .get();
+    }
+
     /** Runs random programs without the log, in which each of their crashes would have a stack trace. */
     void assertProgramsHold(int usualCount) {
         LoggingSystem logging = context().getBean(LoggingSystem.class);
@@ -60,7 +81,9 @@ abstract class StarterRunner implements Runner {
         LogLevel before = logging.getLoggerConfiguration(library).getConfiguredLevel();
         logging.setLogLevel(library, Long.getLong("programs.seed") == null ? LogLevel.OFF : LogLevel.INFO);
         try {
-            new Search(this).assertProgramsHold(usualCount);
+            Search search = new Search(this, usualCount);
+            prepare(search);
+            search.assertProgramsHold();
         } finally {
             logging.setLogLevel(library, before);
         }
@@ -71,20 +94,22 @@ abstract class StarterRunner implements Runner {
         Script script = new Script(program.steps().get(0));
         List<Map<Aspect, Object>> run = new ArrayList<>();
         try (Subject subject = program.kind().isBean()
-                ? beanSubject(program.kind(), script)
+                ? beanSubject(program, script)
                 : new ChildSubject(this, program.kind(), script)) {
             for (Step step : program.steps()) {
                 Map<Aspect, Object> seen = new EnumMap<>(Aspect.class);
                 run.add(seen);
                 Script.Cue cue = new Script.Cue(step);
                 script.cue = cue;
-                subject.take(step, seen);
+                take(program.kind(), subject, cue, seen);
                 readMarks(script, run.size() == program.steps().size() ? program.steps() : List.of(step), seen);
                 seen.put(Aspect.ATTEMPTS, cue.attempts.get());
                 seen.put(Aspect.SEND_REFUSED, cue.sendRefused);
             }
         } catch (RuntimeException e) {
-            run.set(run.size() - 1, Map.of(Aspect.TROUBLE, e.toString()));
+            Map<Aspect, Object> last = run.get(run.size() - 1);
+            last.keySet().retainAll(List.of(Aspect.BYSTANDERS));
+            last.put(Aspect.TROUBLE, e.toString());
         }
         return run;
     }

@@ -41,6 +41,11 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
             return this == MESSAGE || this == KEYED_MESSAGE;
         }
 
+        /** Whether the library keeps it until it is finished. */
+        boolean isStored() {
+            return isMessage() || this == REMINDER || this == JOB;
+        }
+
         boolean isKeyed() {
             return this == KEYED_CALL || this == KEYED_MESSAGE;
         }
@@ -77,10 +82,33 @@ record Step(int id, Work work, String key, Set<Effect> effects, Callback callbac
         RESULT,
         LISTED_EXCEPTION,
         CHECKED_EXCEPTION,
+        /** A checked exception from outside the application's packages. */
+        IO_EXCEPTION,
+        /** An exception with a 4xx status that is not listed. */
+        CLIENT_ERROR,
         CRASH,
         RETRY_LATER,
         CONFLICT,
-        FAILED_COMMIT
+        FAILED_COMMIT,
+        /** Throws in each try until the bystanders are done. Only the successful try counts as an attempt. */
+        KEEPS_FAILING,
+        /** Blocks like a socket read until the bystanders are done, and then succeeds. */
+        HANGS,
+        /** Blocks until a restart interrupts it, and then returns as if it had finished. */
+        SWALLOWS_INTERRUPTION;
+
+        boolean isChecked() {
+            return this == CHECKED_EXCEPTION || this == IO_EXCEPTION;
+        }
+
+        boolean blocks() {
+            return this == HANGS || this == SWALLOWS_INTERRUPTION;
+        }
+
+        /** Whether it goes on until the {@link Bystanders} end it. */
+        boolean lasts() {
+            return blocks() || this == KEEPS_FAILING;
+        }
     }
 
     /** What the child does between this work and the next. */

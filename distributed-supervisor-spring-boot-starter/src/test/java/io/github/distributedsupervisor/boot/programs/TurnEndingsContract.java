@@ -45,7 +45,7 @@ abstract class TurnEndingsContract {
     /** A child that gets the back-off of a second crash does not come back during a test. */
     @BeforeAll
     void start() {
-        runner = new ClusterRunner(database(), "restart.backoff.initial=1h", "restart.backoff.max=1h");
+        runner = new ClusterRunner(2, database(), "restart.backoff.initial=1h", "restart.backoff.max=1h");
         supervisor = runner.cluster.supervisor(0);
     }
 
