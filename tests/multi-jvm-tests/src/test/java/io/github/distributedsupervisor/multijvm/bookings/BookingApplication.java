@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Configuration(proxyBeanMethods = false)
 @AutoConfigurationPackage
 @EnableScheduling
-@Import({Traps.class, EachSecond.class, Requests.class, SendingService.class, OrderListeners.class})
+@Import({Traps.class, EachSecond.class, Requests.class, SendingService.class, OrderListeners.class, ShakyService.class})
 public class BookingApplication {
 
     /** The system property with the folder in which each node has a socket for {@link Requests}. */
@@ -30,6 +30,9 @@ public class BookingApplication {
 
     /** The system property that adds {@link OrderListeners}. */
     public static final String WITH_LISTENERS = "bookings.with-listeners";
+
+    /** The system property that adds {@link ShakyService}. */
+    public static final String WITH_BYSTANDERS = "bookings.with-bystanders";
 
     public static final int POOL_SIZE = 10;
 

@@ -38,6 +38,7 @@ final class Requests {
     private final Traps traps;
     private final SendingService service;
     private final ObjectProvider<OrderListeners> orders;
+    private final ObjectProvider<ShakyService> shaky;
     private final Path socket;
 
     Requests(
@@ -46,12 +47,14 @@ final class Requests {
             Traps traps,
             SendingService service,
             ObjectProvider<OrderListeners> orders,
+            ObjectProvider<ShakyService> shaky,
             Environment settings) {
         this.supervisor = supervisor;
         this.pool = pool;
         this.traps = traps;
         this.service = service;
         this.orders = orders;
+        this.shaky = shaky;
         this.socket = Path.of(
                 settings.getRequiredProperty(BookingApplication.SOCKETS),
                 settings.getRequiredProperty("distributed-supervisor.node-name"));
@@ -103,6 +106,7 @@ final class Requests {
             case "catch" -> traps.catchNext(words[1], Point.valueOf(words[2]));
             case "release" -> release();
             case "borrow" -> borrow();
+            case "shaky" -> shaky.getObject().answer(words[1], words[2]);
             case "total" ->
                 words[1].startsWith(Purse.TYPE)
                         ? purse(words[1]).total()

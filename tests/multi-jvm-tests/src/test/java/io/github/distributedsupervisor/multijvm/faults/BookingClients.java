@@ -182,7 +182,7 @@ final class BookingClients implements AutoCloseable {
         return Long.parseLong(retry("total " + child));
     }
 
-    private String retry(String request) {
+    String retry(String request) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         String answer = "";
         while (System.nanoTime() < end && !threads.isShutdown()) {

@@ -106,7 +106,10 @@ final class BookingFaults {
         bookings.clients.awaitMore(OPEN_SENDERS * BookingApplication.POOL_SIZE);
         long last = bookings.number("select coalesce(max(id), 0) from supervised_message");
         patiently("the events of the other senders")
-                .until(() -> bookings.number("select count(*) from supervised_message where id <= " + last) == 0);
+                .until(() -> bookings.number(
+                                "select count(*) from supervised_message where receiver not like 'shaky%' and id <= "
+                                        + last)
+                        == 0);
         cluster.processes.resume(host);
         bookings.release(senders.get(0));
         senders.forEach(this::awaitRow);

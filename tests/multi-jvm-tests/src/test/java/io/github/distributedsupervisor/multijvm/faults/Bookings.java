@@ -74,6 +74,10 @@ final class Bookings implements AutoCloseable {
         clients.useReplicas(indexes);
     }
 
+    List<Integer> replicas() {
+        return List.of(replicas);
+    }
+
     /** Waits until all replicas are active and in one cluster. */
     void awaitWhole() {
         cluster.awaitActive(Stream.of(replicas).mapToInt(Integer::intValue).toArray());

@@ -60,8 +60,10 @@ class DatabaseListenersIT {
                     new Fault("late commit of a sender", () -> faults.commitLate("sender")),
                     new Fault("late commit of a listener", () -> faults.commitLate("listener")),
                     new Fault("restart of the database", faults::restartDatabase));
+            Bystanders bystanders = new Bystanders(bookings);
             start(bookings);
             for (int i = 0; i < all.size(); i++) {
+                bystanders.beginFailures();
                 all.get(i).cause().execute();
                 bookings.awaitWhole();
                 bookings.clients.awaitMore(Math.max(
@@ -71,9 +73,11 @@ class DatabaseListenersIT {
                 assertThat(cluster.database.query(VIOLATIONS))
                         .as("after the %s", all.get(i).name())
                         .isEmpty();
+                bystanders.assertUnharmed();
                 System.out.println("SEEN " + all.get(i).name() + ": waiting="
                         + bookings.number("select count(*) from supervised_message"));
             }
+            bystanders.endFailures();
             judge(bookings, cluster.database::query, call -> true);
             long repeated = bookings.number(REPEATED_RUNS);
 

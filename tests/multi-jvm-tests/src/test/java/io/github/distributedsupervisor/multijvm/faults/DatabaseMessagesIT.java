@@ -47,7 +47,8 @@ class DatabaseMessagesIT {
               select request, got.id, lag(coalesce(got.id, 1e18)) over (partition by sender, receiver order by sent.id) as earlier
               from sent left join got using (request)) pairs where earlier > id
             union all select 'lost or invented messages' from (select 1) one where
-              (select count(*) from sent) <> (select count(*) from got) + (select count(*) from supervised_message)
+              (select count(*) from sent) <> (select count(*) from got)
+                + (select count(*) from supervised_message where receiver not like 'shaky%')
             union all select 'a state has left its rows at ' || request from (
               select request, total, sum(amount) over (partition by child order by id) as booked from booking) steps where total <> booked
             union all select 'quarantined: ' || child_name from supervised_child where phase = 'QUARANTINED'
@@ -124,8 +125,10 @@ class DatabaseMessagesIT {
     /** Spreads at least this number of transfers between the faults, and checks the tables after each. */
     private static void suffer(Bookings bookings, Bookings.Sql sql, int transfers, Fault... all) throws Throwable {
         List<Fault> faults = Fault.chosen(all);
+        Bystanders bystanders = new Bystanders(bookings);
         bookings.start(bookings.clients::startTransfers);
         for (int i = 0; i < faults.size(); i++) {
+            bystanders.beginFailures();
             faults.get(i).cause().execute();
             bookings.awaitWhole();
             do {
@@ -134,9 +137,11 @@ class DatabaseMessagesIT {
             assertThat(sql.query(VIOLATIONS))
                     .as("after the %s", faults.get(i).name())
                     .isEmpty();
+            bystanders.assertUnharmed();
             System.out.println("SEEN " + faults.get(i).name() + ": transfers=" + transfersOf(bookings) + " waiting="
                     + bookings.number("select count(*) from supervised_message"));
         }
+        bystanders.endFailures();
         judge(bookings, sql, call -> true);
     }
 
