@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,7 +46,8 @@ abstract class TurnEndingsContract {
     /** A child that gets the back-off of a second crash does not come back during a test. */
     @BeforeAll
     void start() {
-        runner = new ClusterRunner(2, database(), "restart.backoff.initial=1h", "restart.backoff.max=1h");
+        runner = new ClusterRunner(
+                2, database(), "restart.backoff.initial=1h", "restart.backoff.max=1h", "messages.initial-delay=10ms");
         supervisor = runner.cluster.supervisor(0);
     }
 
@@ -88,6 +90,39 @@ abstract class TurnEndingsContract {
                     .containsEntry(Aspect.ANSWER, ending)
                     .containsEntry(Aspect.STATE, List.of());
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*ENTITY.*")
+    void anUnexpectedExceptionOfAnEntityArrivesAsItselfAndLeavesTheKeyFree(Kind kind) {
+        Step bad = Step.of(1, Work.KEYED_CALL, Effect.STATE).with(Ending.CRASH);
+
+        assertThat(after(kind, bad, bad, bad))
+                .containsEntry(Aspect.ATTEMPTS, 1)
+                .containsEntry(Aspect.ANSWER, Ending.CRASH)
+                .containsEntry(Aspect.WRAPPED, false)
+                .containsEntry(Aspect.STATE, List.of())
+                .containsEntry(Aspect.CRASHES, 0);
+    }
+
+    @Test
+    void anEntityAnswersWhileItsReminderKeepsFailing() {
+        assertThat(after(
+                        Kind.TRANSACTIONAL_ENTITY,
+                        Step.of(1, Work.REMINDER, Effect.STATE).with(Ending.KEEPS_FAILING)))
+                .containsEntry(Aspect.BYSTANDERS, List.of())
+                .containsEntry(Aspect.STATE, List.of("1.1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TRANSACTIONAL_ENTITY_ANNOTATED, REMINDER, CHECKED_EXCEPTION",
+        "TRANSACTIONAL_ENTITY_ANNOTATED, REMINDER, CLIENT_ERROR",
+        "TRANSACTIONAL_ANNOTATED, MESSAGE, IO_EXCEPTION",
+        "TRANSACTIONAL_LISTENER, MESSAGE, LISTED_EXCEPTION"
+    })
+    void workWithoutACallerRollsBackAndRunsAgain(Kind kind, Work work, Ending ending) {
+        assertThat(after(kind, Step.of(1, work, Effect.SQL).with(ending))).containsEntry(Aspect.ROWS, List.of("1.2"));
     }
 
     /** A slow machine only makes the delays longer. */
