@@ -57,12 +57,10 @@ record Rules(Defaults defaults, Kind kind, Step step, Ending ending) {
         };
     }
 
-    /** Spring's rules decide on the transaction of a method, but any exception rolls a durable message back. */
+    /** Follows Spring's rules, except that a failed message and work that is retried always roll back. */
     private boolean commits() {
-        if (ending == Ending.SWALLOWS_INTERRUPTION || (ending.isChecked() && failsWithoutCaller())) {
-            return !kind.isTransactional(); // the library can roll back only a transaction of its own
-        }
-        return ending == Ending.RESULT || (ending.isChecked() && !step.work().isMessage());
+        return ending == Ending.RESULT
+                || (ending.isChecked() && !failsWithoutCaller() && !step.work().isMessage());
     }
 
     /** Whether the code for an effect is reached at all. */
@@ -96,7 +94,7 @@ record Rules(Defaults defaults, Kind kind, Step step, Ending ending) {
             case SWALLOWS_INTERRUPTION -> kind.isPlain();
             case RESULT, HANGS, KEEPS_FAILING, CRASH -> !crashes();
             case CHECKED_EXCEPTION, IO_EXCEPTION, LISTED_EXCEPTION, CLIENT_ERROR ->
-                kind.isEntity() ? isAnswer() && commits() && step.hasTransactionIn(kind) : !crashes();
+                kind.isEntity() ? commits() && step.hasTransactionIn(kind) : !crashes();
             case CONFLICT -> !crashes() && !kind.isTransactional();
             case RETRY_LATER -> kind.isPlain() && !crashes();
             case FAILED_COMMIT -> false;
