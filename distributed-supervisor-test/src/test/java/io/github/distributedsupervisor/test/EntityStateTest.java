@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -133,6 +134,23 @@ class EntityStateTest {
     void clearConstants() {
         Basket.EMPTY.items().clear();
         ELSEWHERE.items.clear();
+    }
+
+    static class Nobody {
+        final Optional<String> name = Optional.empty();
+    }
+
+    @Test
+    void anImmutableInitialStateKeepsItsIdentity() {
+        Nobody none = new Nobody();
+        ChildFactory factory = arguments -> new Shopper<>(
+                none, () -> none, state -> new ArrayList<>(List.of(none.equals(state) ? "same" : "copy")));
+
+        assertThat(ChildProbe.of(Shopper.class, factory)
+                        .start()
+                        .as(Shopping.class)
+                        .add("tea"))
+                .containsExactly("same");
     }
 
     static Stream<ChildFactory> sharing() {

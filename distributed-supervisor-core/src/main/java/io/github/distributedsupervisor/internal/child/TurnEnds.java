@@ -105,6 +105,10 @@ final class TurnEnds {
 
     /** See {@code CurrentChild.Retry}. Can be called on any thread. */
     boolean retriesRun(@Nullable Throwable failure) {
+        // the turn's own transaction asks mayCommit, and the SQL of a plain child must stay together with its state
+        if (rules().subject() != Subject.JOB && (child.isTransactional() || !child.isDurable())) {
+            return false;
+        }
         return isUnfinished() || (failure != null && rules().containsFailures() && !rules().endsRun(failure));
     }
 

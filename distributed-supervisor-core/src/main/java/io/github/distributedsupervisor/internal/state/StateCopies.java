@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Currency;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -29,6 +31,8 @@ public final class StateCopies {
 
     private static final Logger LOG = LogText.logger(StateCopies.class);
     private static final int MAX_DEPTH = 8;
+    private static final List<Object> EMPTY = List.of(
+            Map.of(), Optional.empty(), Collections.emptyList(), Collections.emptySet(), Collections.emptyMap());
 
     /** The mutable parts of the static final fields of a class and its superclasses. */
     private static final ClassValue<Set<Object>> CONSTANTS = new ClassValue<>() {
@@ -163,10 +167,27 @@ public final class StateCopies {
         if (value == null || isImmutable(value)) {
             return Stream.empty();
         }
+        if (!(value instanceof Record) && depth < MAX_DEPTH && hasOnlyImmutableFields(value, depth)) {
+            return Stream.empty();
+        }
         return value instanceof Record && depth < MAX_DEPTH
                 ? COMPONENTS.get(value.getClass()).stream()
                         .flatMap(field -> mutableParts(read(field, value), depth + 1))
                 : Stream.of(value);
+    }
+
+    /** Recognizes an immutable class of the application, whose constants may be compared by identity. */
+    private static boolean hasOnlyImmutableFields(Object value, int depth) {
+        Class<?> type = value.getClass();
+        return !type.isArray()
+                && !type.getModule().isNamed()
+                && type.getSuperclass() == Object.class
+                && fieldsOf(type)
+                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                        .allMatch(field -> Modifier.isFinal(field.getModifiers())
+                                && mutableParts(read(field, value), depth + 1)
+                                        .findAny()
+                                        .isEmpty());
     }
 
     private static boolean isImmutable(Object value) {
@@ -174,7 +195,8 @@ public final class StateCopies {
                 || value.getClass().getPackageName().equals("java.math")
                 || value.getClass().getPackageName().equals("java.time")
                 || value instanceof UUID
-                || value == Map.of()
+                || value instanceof Currency
+                || EMPTY.stream().anyMatch(each -> each == value)
                 || (value instanceof Collection<?> elements
                         && value.getClass().getName().startsWith("java.util.ImmutableCollections")
                         && elements.stream().allMatch(Constable.class::isInstance));

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.boot.once;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,7 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.core.KotlinDetector;
 
 /** Fails an interrupted job inside its transaction, so that its retry finds nothing half done. */
 final class InterruptedRunAdvisor {
@@ -41,7 +44,10 @@ final class InterruptedRunAdvisor {
             run.requireFinished(); // Spring would commit after a checked exception
             throw e;
         }
-        if (result == null) { // the run must still wait for a future
+        boolean goesOn = result instanceof Future
+                || result instanceof CompletionStage
+                || KotlinDetector.isSuspendingFunction(call.getMethod());
+        if (!goesOn) {
             run.requireFinished();
         }
         return result;

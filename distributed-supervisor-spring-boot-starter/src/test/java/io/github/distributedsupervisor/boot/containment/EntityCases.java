@@ -141,6 +141,17 @@ abstract class EntityCases extends RunningPlant {
     }
 
     @Test
+    void aReminderWhoseExceptionAdviceHasCaughtSavesItsStateWithItsSql() {
+        machine.remind(insertingAndFailingOnce(new Plant.Recovered()));
+        IntSupplier poller =
+                cluster.supervisor(0).entity(IntSupplier.class, insertingAndFailingOnce(new Plant.Recovered()));
+
+        await().until(() -> machine.count() == 1 && poller.getAsInt() == 1);
+
+        assertThat(rows()).isEqualTo(2);
+    }
+
+    @Test
     void aListedExceptionEndsAReminder(CapturedOutput log) {
         String reminder = insertingAndFailingOnce(new Plant.Listed());
 

@@ -12,17 +12,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.hibernate.collection.spi.PersistentBag;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** An application whose methods do what the running test has put into {@link #STEPS}. */
 @EnableAutoConfiguration
 @EnableScheduling
+@EnableTransactionManagement(order = 0, proxyTargetClass = true)
 @Import({Plant.Listeners.class, Plant.Jobs.class, Crowd.class})
 class Plant {
 
@@ -42,7 +50,24 @@ class Plant {
 
     static class Tolerated extends RuntimeException {}
 
+    static class Recovered extends RuntimeException {}
+
     static class Declined extends Exception {}
+
+    /** A fallback inside the transaction of each reminder. */
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static Advisor fallback() {
+        NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor((MethodInterceptor) call -> {
+            try {
+                return call.proceed();
+            } catch (Recovered e) {
+                return null;
+            }
+        });
+        advisor.setMappedName("onSchedule");
+        return advisor;
+    }
 
     /** Each method that takes a step first adds one to the count. */
     interface Machine {
@@ -216,8 +241,9 @@ class Plant {
         @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)
         @OncePerCluster("plain-job")
         @Transactional
-        void plain() throws Exception {
+        int plain() throws Exception {
             run("plain-job");
+            return 1;
         }
 
         @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.DAYS)

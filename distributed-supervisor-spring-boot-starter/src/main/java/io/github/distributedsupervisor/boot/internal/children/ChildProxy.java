@@ -147,6 +147,9 @@ final class ChildProxy implements MethodInterceptor {
         ((ProxyMethodInvocation) invocation).setUserAttribute(CALL, call);
         try {
             Object result = invocation.proceed();
+            if (call.transaction != null) {
+                call.transaction.reportResult();
+            }
             return result == null ? null : watched(result, invocation.getMethod(), call);
         } catch (Exception e) {
             note(e, call);
@@ -192,7 +195,7 @@ final class ChildProxy implements MethodInterceptor {
         call.transaction = transactionOf(invocation, call);
         call.entered = true;
         call.returned = false; // a retry enters again
-        Object result = call.transaction == null ? invocation.proceed() : MethodTransaction.proceed(invocation);
+        Object result = call.transaction == null ? invocation.proceed() : call.transaction.proceed(invocation);
         call.returned = true;
         return result != null && ReactorFailures.canWatch(invocation.getMethod())
                 ? ReactorFailures.watched(result, failure -> call.returned = false)

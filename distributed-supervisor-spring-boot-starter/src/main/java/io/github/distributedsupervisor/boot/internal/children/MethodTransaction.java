@@ -20,6 +20,7 @@ final class MethodTransaction {
 
     private final ChildTransaction child;
     private boolean committed;
+    private @Nullable Throwable rolledBackBy;
 
     private MethodTransaction(ChildTransaction child) {
         this.child = child;
@@ -37,11 +38,14 @@ final class MethodTransaction {
 
     /** Watches the next attempt of a retried method. The state to go back to is still that before the first. */
     MethodTransaction again() {
-        return Objects.requireNonNullElse(watch(() -> child), this);
+        MethodTransaction next = Objects.requireNonNullElse(watch(() -> child), this);
+        next.rolledBackBy = rolledBackBy;
+        return next;
     }
 
     /** Calls a method in its transaction, which rolls back if the method is a run that is going to be retried. */
-    static @Nullable Object proceed(MethodInvocation call) throws Throwable {
+    @Nullable
+    Object proceed(MethodInvocation call) throws Throwable {
         Throwable failure = null;
         try {
             return call.proceed();
@@ -50,8 +54,16 @@ final class MethodTransaction {
             throw e;
         } finally {
             if (CurrentChild.retry().follows(failure)) {
+                rolledBackBy = failure;
                 WithTransactions.setRollbackOnly();
             }
+        }
+    }
+
+    /** Reports such a rollback after advice has recovered from its exception, so that the state is not saved alone. */
+    void reportResult() {
+        if (rolledBackBy != null && !committed) {
+            child.commitFailed(rolledBackBy);
         }
     }
 
