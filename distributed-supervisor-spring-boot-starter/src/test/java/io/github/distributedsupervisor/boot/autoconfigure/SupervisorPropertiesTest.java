@@ -154,7 +154,7 @@ class SupervisorPropertiesTest {
         assertThat(List.of("v0.3", "0.3", " V0.3")).allMatch(text -> Defaults.parse(text) == Defaults.V0_3);
         assertThat(Defaults.values()).allMatch(Defaults.parse("v0.6")::includes);
         assertThat(Defaults.V0_3.includes(Defaults.V0_4)).isFalse();
-        for (String wrong : List.of("v03", "v0.6", "true")) {
+        for (String wrong : List.of("v03", "v0.7", "true")) {
             assertThatThrownBy(() -> bind(Map.of("distributed-supervisor.defaults", wrong)))
                     .rootCause()
                     .hasMessageContainingAll("[v0.2, v0.3, v0.4, v0.5, v0.6]", wrong);

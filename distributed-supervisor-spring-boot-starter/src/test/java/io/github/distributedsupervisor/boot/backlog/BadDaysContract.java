@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.QueryTimeoutException;
 
 /** A newsletter, a slow provider, an outage or a deployment stops no other work, and changes no result. */
@@ -136,12 +137,12 @@ abstract class BadDaysContract extends ShopUnderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 3", "true, 6"})
-    void aMethodThatAlwaysTimesOutHasALimit(boolean inTransaction, int expected) {
+    @CsvSource({"false, true, 3", "true, true, 3", "true, false, 6"})
+    void aMethodThatAlwaysTimesOutOrConflictsHasALimit(boolean inTransaction, boolean timesOut, int expected) {
         AtomicInteger sent = new AtomicInteger();
         providerDoes((node, address) -> {
             sent.incrementAndGet();
-            throw new QueryTimeoutException("too slow");
+            throw timesOut ? new QueryTimeoutException("too slow") : new CannotAcquireLockException("too slow");
         });
 
         mails("mail", 1, Duration.ZERO, inTransaction ? Mail::sendInTransaction : Mail::send);

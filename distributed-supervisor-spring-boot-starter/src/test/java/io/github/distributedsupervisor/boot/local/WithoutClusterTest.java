@@ -11,7 +11,6 @@ import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.internal.store.StoreDatabase;
 import io.github.distributedsupervisor.boot.local.Depot.Order;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
-import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.SentMessage;
@@ -30,6 +29,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.test.annotation.DirtiesContext;
@@ -89,7 +89,7 @@ class WithoutClusterTest {
     void aTurnSeesTheFixtureAndARollbackLeavesIt() {
         assertThat(order.take(3)).isEqualTo(7);
         assertThatThrownBy(() -> order.take(8)).isInstanceOf(Depot.SoldOut.class);
-        assertThatThrownBy(order::breakSql).isInstanceOf(ChildInvocationException.class);
+        assertThatThrownBy(order::breakSql).isInstanceOf(DataIntegrityViolationException.class);
 
         assertThat(stock.amount()).isEqualTo(7);
         assertThat(order.taken()).isEqualTo(3);
