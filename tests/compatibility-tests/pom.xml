@@ -190,6 +190,20 @@
         <hazelcast.version>5.5.0</hazelcast.version>
         <web.starter>spring-boot-starter-web</web.starter>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- They need Jackson 3, which Spring Boot 3.5 lacks. -->
+              <testExcludes>
+                <exclude>**/payloads/*</exclude>
+              </testExcludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

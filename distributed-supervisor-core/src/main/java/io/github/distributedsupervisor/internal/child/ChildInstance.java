@@ -67,7 +67,7 @@ final class ChildInstance {
         this.background = new BackgroundWork(parts, turns, ends, reminders);
         this.once = new OnceCalls(parts, state, reminders);
         this.messages = new MessageHandling(parts, background, ends, once, invoker);
-        this.runs = new RunHandling(parts, timers, reminders);
+        this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);
         this.context = new ProcessContext(parts, timers, reminders, turns, background, waits);
     }

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.child.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.state.ChildChange;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +25,10 @@ final class RunHandling {
     private final InstanceParts parts;
     private final ChildTimers timers;
     private final Reminders reminders;
+    private final TurnEnds ends;
 
-    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders) {
+    RunHandling(InstanceParts parts, ChildTimers timers, Reminders reminders, TurnEnds ends) {
+        this.ends = ends;
         this.timers = timers;
         this.parts = parts;
         this.reminders = reminders;
@@ -70,10 +73,12 @@ final class RunHandling {
         }
 
         @Override
-        public @Nullable Object run() throws Exception {
+        public @Nullable Object run() throws Throwable {
             Instant planned = Instant.ofEpochMilli(due.scheduledFor());
-            parts.child().get().onSchedule(new Due(due.name(), planned, Instant.ofEpochMilli(firedAt)));
-            return null;
+            return CurrentRun.during(ends::retriesRun, () -> {
+                parts.child().get().onSchedule(new Due(due.name(), planned, Instant.ofEpochMilli(firedAt)));
+                return null;
+            });
         }
 
         @Override

@@ -103,7 +103,7 @@ final class TurnEnds {
         return ending.wasInterrupted() && (rules().subject() == Subject.JOB || rules().has(Defaults.V0_6));
     }
 
-    /** See {@code CurrentChild.Retry}. Can be called on any thread. */
+    /** See {@code CurrentRun.Retry}. Can be called on any thread. */
     boolean retriesRun(@Nullable Throwable failure) {
         // the turn's own transaction asks mayCommit, and the SQL of a plain child must stay together with its state
         if (rules().subject() != Subject.JOB && (child.isTransactional() || !child.isDurable())) {

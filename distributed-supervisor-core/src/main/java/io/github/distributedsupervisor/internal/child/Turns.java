@@ -101,9 +101,6 @@ final class Turns {
         }
         waiting = Waiting.NOTHING;
         CurrentChild current = enter(work);
-        if (work.kind() == WorkKind.RUN) {
-            current.runs(ends::retriesRun);
-        }
         try {
             switch (work.admit()) {
                 case RUN -> run(work);

@@ -22,15 +22,6 @@ public final class CurrentChild {
 
     private @Nullable ChildContext ofNew;
     private boolean listener;
-    private Retry retry = Retry.NEVER;
-
-    /** Tells a transaction of Spring in a reminder or job that it must not commit. Any thread. */
-    public interface Retry {
-        Retry NEVER = failure -> false;
-
-        /** Whether the run is retried if its method ends now, with this exception or with a result. */
-        boolean follows(@Nullable Throwable failure);
-    }
 
     /** Whether the thread holds a connection for the transaction of a turn. */
     public enum InTransaction {
@@ -66,15 +57,6 @@ public final class CurrentChild {
     /** Holds until {@link #leave}. */
     public void starts(ChildContext context) {
         ofNew = context;
-    }
-
-    /** Holds until {@link #leave}. */
-    public void runs(Retry ofRun) {
-        retry = ofRun;
-    }
-
-    public static Retry retry() {
-        return CURRENT.get().retry;
     }
 
     /** Empty when the thread runs no child. */
@@ -146,7 +128,6 @@ public final class CurrentChild {
 
     public void leave() {
         listener = false;
-        retry = Retry.NEVER;
         ofNew = null;
         name = "";
         callers = List.of();

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.internal.transactions;
 
+import io.github.distributedsupervisor.internal.support.CurrentChild;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The id of the durable event that a thread is handling. */
+/** The durable event that a thread is handling. */
 public final class CurrentEvent {
 
     private static final ThreadLocal<@Nullable String> ID = new ThreadLocal<>();
@@ -11,6 +13,13 @@ public final class CurrentEvent {
 
     public static @Nullable String id() {
         return ID.get();
+    }
+
+    /** Names the listener whose transaction this thread runs; empty for any other code. */
+    public static Optional<String> listener() {
+        return CurrentChild.isListener()
+                ? Optional.of(CurrentChild.describeListener(CurrentChild.name()))
+                : Optional.empty();
     }
 
     public static @Nullable Object during(String id, Transactions.Code code) throws Throwable {

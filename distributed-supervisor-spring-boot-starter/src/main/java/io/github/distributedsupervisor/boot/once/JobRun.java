@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.boot.once;
 
-import io.github.distributedsupervisor.internal.support.CurrentChild;
-import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.UnknownCommitException;
 import io.github.distributedsupervisor.internal.transactions.WorkInterruptedException;
@@ -21,7 +20,7 @@ final class JobRun {
     private final ScheduledRun due;
     private final BooleanSupplier mayBegin;
     private final Thread owner = Thread.currentThread();
-    private final CurrentChild.Retry retry = CurrentChild.retry();
+    private final CurrentRun.Retry retry = CurrentRun.retry();
     private volatile @Nullable Throwable failure;
     private volatile boolean reported;
     private volatile boolean interrupted;
@@ -44,7 +43,7 @@ final class JobRun {
     void execute(JobScheduler scheduler, Runnable method) {
         here(() -> scheduler.execute(this, () -> callAndKeepFailure(method)));
         Throwable thrown = failure;
-        if (FatalError.of(thrown) == null) {
+        if (!(thrown instanceof VirtualMachineError)) {
             requireFinished();
         }
         if (thrown != null) {

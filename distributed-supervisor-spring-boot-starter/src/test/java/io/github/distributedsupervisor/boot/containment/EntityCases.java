@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.operations.FailedMessage;
-import jakarta.persistence.EntityNotFoundException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.EmptyResultDataAccessException;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.Assert;
 import org.springframework.web.server.ResponseStatusException;
@@ -34,7 +34,7 @@ abstract class EntityCases extends RunningPlant {
         return Stream.of(
                 new IllegalArgumentException("a negative amount"),
                 new Plant.SoldOut(),
-                new EntityNotFoundException("no such article"),
+                new EmptyResultDataAccessException(1),
                 new DuplicateKeyException("taken", new SQLException("taken", "23505")),
                 new ResponseStatusException(HttpStatus.BAD_GATEWAY));
     }
@@ -198,7 +198,7 @@ abstract class EntityCases extends RunningPlant {
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> machine.unsendable(step))
                     .isInstanceOf(InvalidMessageException.class)
-                    .hasMessageContainingAll("rolled back", "PersistentBag");
+                    .hasMessageContainingAll("rolled back", "DataSize");
         }
 
         assertThat(List.of(machine.count(), rows(), runs.get())).containsExactly(0, 0, 2);

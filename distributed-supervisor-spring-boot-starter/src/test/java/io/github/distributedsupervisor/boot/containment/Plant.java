@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.hibernate.collection.spi.PersistentBag;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -26,6 +25,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.unit.DataSize;
 
 /** An application whose methods do what the running test has put into {@link #STEPS}. */
 @EnableAutoConfiguration
@@ -150,7 +150,7 @@ class Plant {
         @Transactional
         public Object unsendable(String step) throws Exception {
             plain(step);
-            return List.of(new PersistentBag<String>());
+            return List.of(DataSize.ofBytes(1));
         }
 
         @Override

@@ -8,7 +8,6 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.micrometer.core.instrument.Counter;
-import jakarta.annotation.PostConstruct;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
@@ -24,6 +23,7 @@ import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKeyGenerator;
 import javax.cache.annotation.CacheResult;
 import org.slf4j.Logger;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
@@ -162,9 +162,9 @@ final class Entities {
     }
 
     @SupervisedEntity("early")
-    static class Early extends Counting {
-        @PostConstruct
-        void prepare() {
+    static class Early extends Counting implements InitializingBean {
+        @Override
+        public void afterPropertiesSet() {
             state();
         }
     }

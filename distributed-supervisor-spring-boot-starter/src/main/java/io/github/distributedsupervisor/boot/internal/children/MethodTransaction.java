@@ -1,6 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.children;
 
-import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.transactions.CurrentRun;
 import io.github.distributedsupervisor.spi.ChildTransaction;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -53,7 +53,7 @@ final class MethodTransaction {
             failure = e;
             throw e;
         } finally {
-            if (CurrentChild.retry().follows(failure)) {
+            if (CurrentRun.retry().follows(failure)) {
                 rolledBackBy = failure;
                 WithTransactions.setRollbackOnly();
             }

@@ -6,7 +6,6 @@ import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.internal.settings.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.settings.SupervisorProperties;
 import io.github.distributedsupervisor.internal.events.ListenerType;
-import io.github.distributedsupervisor.internal.support.Durations;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -134,20 +133,19 @@ public record BeanListener(
     }
 
     private @Nullable Duration timeoutOf(String text) {
-        try {
-            Duration timeout = Durations.parse("timeout", text).orElse(null);
-            boolean inRange = timeout == null || (timeout.compareTo(MAX_TIMEOUT) <= 0 && timeout.toMillis() > 0);
-            if (!inRange || text.contains("${")) {
-                throw invalidTimeout(text);
-            }
-            return timeout;
-        } catch (IllegalArgumentException e) {
-            throw invalidTimeout(text);
+        if (text.isBlank()) {
+            return null;
         }
-    }
-
-    private InvalidSupervisorSetupException invalidTimeout(String text) {
-        return refusal(
+        try {
+            Duration timeout = DurationStyle.detectAndParse(text.strip());
+            boolean hasUnit = !text.strip().matches(".*\\d");
+            if (hasUnit && !timeout.isNegative() && !timeout.isZero() && timeout.compareTo(MAX_TIMEOUT) <= 0) {
+                return timeout;
+            }
+        } catch (IllegalArgumentException e) {
+            // refused like a time that is out of range
+        }
+        throw refusal(
                 "has the invalid timeout '" + text + "'",
                 "Write a time from 1ms to 7d with its unit, such as 30s. Instead of a placeholder, use"
                         + " distributed-supervisor.messages.types." + annotation.value() + ".timeout.");

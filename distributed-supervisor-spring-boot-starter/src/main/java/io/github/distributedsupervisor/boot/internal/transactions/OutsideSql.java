@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
 import io.github.distributedsupervisor.boot.internal.store.WriteProbe;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ChildClass;
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.SeparateSqlException;
 import io.github.distributedsupervisor.internal.transactions.SupervisorOfTest;
 import java.lang.reflect.Method;
@@ -250,11 +250,11 @@ final class OutsideSql {
         if (watch == null || !reported.add(watch.method())) {
             return;
         }
-        if (CurrentChild.isListener()) {
+        if (CurrentEvent.listener().isPresent()) {
             LOGGER.warn(
                     "The {} has written to a database {}, from {}. That SQL is not atomic with the listener's own"
                             + " transaction, so a retry writes it again. This is logged only once.",
-                    CurrentChild.describe(watch.child()),
+                    CurrentEvent.listener().orElseThrow(),
                     how,
                     watch.method());
         } else {

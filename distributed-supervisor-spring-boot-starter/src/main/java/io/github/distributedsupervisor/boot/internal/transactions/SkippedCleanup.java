@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
-import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.List;
 import java.util.Set;
@@ -60,8 +59,7 @@ final class SkippedCleanup {
         try {
             manager.spring().rollback(status);
         } catch (Throwable e) {
-            VirtualMachineError fatal = FatalError.of(e);
-            if (fatal != null) {
+            if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
                 throw fatal;
             }
             LOGGER.debug("The rollback of {} has failed", status.getTransactionName(), e);

@@ -5,9 +5,9 @@ import io.github.distributedsupervisor.boot.internal.store.Borrower;
 import io.github.distributedsupervisor.boot.internal.store.SupportedDatabases;
 import io.github.distributedsupervisor.boot.internal.store.TablePlace;
 import io.github.distributedsupervisor.boot.internal.store.Tables;
-import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.ConnectionPool;
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.Permits;
 import java.time.Duration;
 import java.util.IdentityHashMap;
@@ -68,7 +68,7 @@ public final class TransactionManagers {
                         "{} has waited {} ms for a connection. If the database is up, its pool is exhausted, probably by"
                                 + " requests that call a child while they hold a connection. Call children outside transactions,"
                                 + " and set spring.jpa.open-in-view=false. This is logged only once.",
-                        StringUtils.capitalize(CurrentChild.describe(child)),
+                        StringUtils.capitalize(CurrentEvent.listener().orElse("child '" + child + "'")),
                         waited.toMillis());
             }
         }

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.payloads;
+package io.github.distributedsupervisor.compatibility.payloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,20 +8,20 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.boot.DurableEventListener;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Address;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Cached;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Fact;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Filled;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Hidden;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Holder;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Hook;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Inherited;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Order;
-import io.github.distributedsupervisor.boot.payloads.Payloads.OwnList;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Rejected;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Restored;
-import io.github.distributedsupervisor.boot.payloads.Payloads.RushOrder;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Sourced;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Address;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Cached;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Fact;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Filled;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Hidden;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Holder;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Hook;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Inherited;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.OwnList;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Rejected;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Restored;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.RushOrder;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Sourced;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.ChildProbe;
@@ -57,7 +57,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** An event or durable message arrives whole, or is refused. */
 @ExtendWith(OutputCaptureExtension.class)
-class PayloadsTest {
+class PayloadsIT {
 
     private static ConfigurableApplicationContext context;
 

@@ -1,11 +1,11 @@
-package io.github.distributedsupervisor.boot.payloads;
+package io.github.distributedsupervisor.compatibility.payloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.Defaults;
-import io.github.distributedsupervisor.boot.payloads.Payloads.Order;
+import io.github.distributedsupervisor.compatibility.payloads.Payloads.Order;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import java.io.Serializable;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import kotlin.Pair;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
@@ -35,12 +34,14 @@ import org.springframework.util.unit.DataUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Which declared types of an event fail the start. */
-class DeclaredPayloadsTest {
+class DeclaredPayloadsIT {
 
     private final DefaultCodec codec =
             new DefaultCodec(getClass().getClassLoader(), Set.of(getClass().getPackageName()));
 
     record Id<T>(long value, Class<T> type) {}
+
+    record Pair<A, B>(A first, B second) {}
 
     record Tree<T>(List<Tree<T>> children, T value) {}
 

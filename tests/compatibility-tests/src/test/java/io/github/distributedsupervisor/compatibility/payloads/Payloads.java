@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.payloads;
+package io.github.distributedsupervisor.compatibility.payloads;
 
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
