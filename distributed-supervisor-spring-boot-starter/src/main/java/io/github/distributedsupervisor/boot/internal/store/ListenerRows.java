@@ -18,7 +18,7 @@ public final class ListenerRows {
 
     private final Statements.Runner runner;
     private final String table;
-    private final String now;
+    private final Dialect dialect;
     private final String cluster;
     private final String key;
     private final List<List<String>> hosted;
@@ -30,7 +30,7 @@ public final class ListenerRows {
     public ListenerRows(Statements statements, Tables tables, Owner owner, List<List<String>> hosted) {
         this.runner = statements.of(Purpose.MEMBERSHIP, SECONDS);
         this.table = tables.member();
-        this.now = Objects.requireNonNull(statements.dialect()).now();
+        this.dialect = Objects.requireNonNull(statements.dialect());
         this.cluster = owner.cluster();
         this.key = "~listeners " + owner.supervisor();
         this.hosted = hosted;
@@ -51,8 +51,7 @@ public final class ListenerRows {
     void removeOrphans() {
         String orphans = "SELECT l.process_id FROM " + table + " l WHERE l.cluster_name = ? AND NOT EXISTS"
                 + " (SELECT 1 FROM " + table + " m WHERE m.process_id = l.hazelcast_name)";
-        List<String> ids =
-                runner.query(orphans + runner.dialect().limit(MAX_DELETED), (row, number) -> row.getString(1), key);
+        List<String> ids = runner.query(orphans + dialect.limit(MAX_DELETED), (row, number) -> row.getString(1), key);
         delete(ids);
     }
 
@@ -73,7 +72,7 @@ public final class ListenerRows {
     public List<Listener> seenWithin(Duration age) {
         String sql = "SELECT l.address, m.address FROM " + table + " l JOIN " + table
                 + " m ON m.process_id = l.hazelcast_name WHERE l.cluster_name = ? AND m.cluster_name = ?"
-                + " AND m.seen_at > " + now + " - INTERVAL '" + age.toSeconds() + "' SECOND";
+                + " AND m.seen_at > " + dialect.now() + " - INTERVAL '" + age.toSeconds() + "' SECOND";
         return runner.query(
                 sql,
                 (row, number) -> new Listener(List.of(row.getString(1).split(" ", -1)), row.getString(2)),
