@@ -38,17 +38,23 @@ final class EventsFixtureWriter {
 
     /** Why a message and an event fail. Each has one order, which is also the id of its parcel. */
     enum Trouble {
-        NINE_CRASHES,
-        TEN_CRASHES,
-        CHECKED_EXCEPTION,
-        RETRY_LATER,
-        CONFLICT,
-        FATAL_ERROR,
+        NINE_CRASHES(100),
+        TEN_CRASHES(101),
+        CHECKED_EXCEPTION(102),
+        RETRY_LATER(103),
+        CONFLICT(104),
+        FATAL_ERROR(105),
         /** The attempt after a fatal error is running. */
-        UNDER_WAY;
+        UNDER_WAY(106);
+
+        private final int number;
+
+        Trouble(int number) {
+            this.number = number;
+        }
 
         int number() {
-            return 100 + ordinal();
+            return number;
         }
     }
 
