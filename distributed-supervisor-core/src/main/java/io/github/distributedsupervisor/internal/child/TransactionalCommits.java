@@ -170,7 +170,8 @@ final class TransactionalCommits implements TurnTransactions {
                 "has executed nothing, because " + (own ? "" : "it cannot begin a transaction: ") + cause;
             case UNKNOWN_COMMIT -> "does not know whether its turn has committed, and continues from its row: " + cause;
             default ->
-                "has saved nothing of its turn: " + cause + (transaction == null ? "" : transaction.explain(failure));
+                "has saved nothing of its turn: " + cause
+                        + (transaction == null || parts.ending().wasInterrupted() ? "" : transaction.explain(failure));
         };
     }
 

@@ -77,7 +77,8 @@ final class DurableCheck {
             if (lost != null) {
                 problems.accept("the field '" + lost.getName() + "' of "
                         + lost.getDeclaringClass().getName()
-                        + " is transient, so the receiver would not get its value; remove 'transient', or send a"
+                        + " is transient, so the receiver would not get its value; remove 'transient', make the field"
+                        + " static, or send a"
                         + " record with the values that the receiver needs");
             }
         }

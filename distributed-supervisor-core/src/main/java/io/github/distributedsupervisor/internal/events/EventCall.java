@@ -14,9 +14,11 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.NotCommittedException;
 import io.github.distributedsupervisor.internal.transactions.Permits;
+import io.github.distributedsupervisor.internal.transactions.ServiceTransactions;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import io.github.distributedsupervisor.internal.transactions.Transaction;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
@@ -118,8 +120,10 @@ final class EventCall implements Transaction.Steps {
     }
 
     private @Nullable Throwable withAdvice() {
+        ListenerSlots slots = parts.slots();
+        ServiceTransactions services = slots == null || boundary != null ? null : slots.transactionsOf(parts.name());
         Transactions.Code method = () -> CurrentEvent.during(
-                content.key().toString(), () -> parts.listener().invoke(target.bean(), value));
+                content.key().toString(), services, () -> parts.listener().invoke(target.bean(), value));
         try {
             var unused = boundary == null ? method.run() : boundary.call(target, method, this::inTransaction);
             return inside;

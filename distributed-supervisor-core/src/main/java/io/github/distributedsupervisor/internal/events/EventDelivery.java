@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.child.ProcessServices;
 import io.github.distributedsupervisor.internal.child.Reception;
 import io.github.distributedsupervisor.internal.child.TurnRules;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
@@ -16,6 +17,7 @@ import io.github.distributedsupervisor.internal.transactions.RetryRules;
 import io.github.distributedsupervisor.internal.transactions.StoredMessage;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +54,7 @@ final class EventDelivery {
     private final Reception reception;
     private final RunningMethods methods;
     private final AtomicLong begunAt;
+    private final LimitedWarnings warnings;
 
     EventDelivery(ListenerParts parts, Reception reception, RunningMethods methods) {
         this.parts = parts;
@@ -59,6 +62,7 @@ final class EventDelivery {
         this.rows = parts.table().events();
         this.reception = reception;
         this.methods = methods;
+        this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.begunAt = new AtomicLong(parts.time().nanos());
     }
 
@@ -73,7 +77,7 @@ final class EventDelivery {
             return deliver(event, 0);
         }
         return losses == RetryRules.MOST_LOSSES - 1
-                ? holding(reception::lastChance, () -> afterLoss(event, losses))
+                ? holding(reception::lastChance, () -> {}, () -> afterLoss(event, losses))
                 : afterLoss(event, losses);
     }
 
@@ -88,13 +92,17 @@ final class EventDelivery {
         return Result.NO_LONGER_DUE;
     }
 
-    private Result holding(Function<Runnable, Permits.Permit> permits, Supplier<Result> work) {
+    private Result holding(
+            Function<Runnable, Permits.Permit> permits, Runnable afterTenSeconds, Supplier<Result> work) {
         CountDownLatch granted = new CountDownLatch(1);
         Permits.Permit permit = permits.apply(granted::countDown);
         try {
             boolean held = permit.acquire();
             for (int i = 0; !held && i < MAX_LOOKS && !methods.isClosed(); i++) {
                 held = granted.await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                if (i == MAX_LOOKS / 6 && methods.oldest().isEmpty()) {
+                    afterTenSeconds.run();
+                }
             }
             return held ? work.get() : Result.UNCHANGED;
         } catch (InterruptedException e) {
@@ -123,10 +131,16 @@ final class EventDelivery {
                     ? run(event, call, losses)
                     : holding(
                             granted -> connections.permit(MessageTable.typeOf(parts.name()), permit -> granted.run()),
+                            this::warnOfPool,
                             () -> isLate(askedAt) ? Result.UNCHANGED : run(event, call, losses));
         } finally {
             leaveContext.run();
         }
+    }
+
+    private void warnOfPool() {
+        warnings.warn(parts.subject() + " has waited 10 s for a connection, because other transactional listeners or"
+                + " entities hold their half of the pool. Call slow systems outside transactions, or enlarge the pool");
     }
 
     /** Attempts that have waited long for a connection would begin together, above the rate. */

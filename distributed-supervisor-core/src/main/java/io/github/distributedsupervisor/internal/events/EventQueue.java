@@ -47,10 +47,6 @@ final class EventQueue implements QueueOwner.Attempts {
 
     private final ListenerParts parts;
     private final RunningMethods methods;
-
-    /** Null when the application has chosen the concurrency. */
-    private final @Nullable ListenerSlots slots;
-
     private final EventRows rows;
     private final EventDelivery delivery;
     private final LimitedWarnings warnings;
@@ -146,9 +142,6 @@ final class EventQueue implements QueueOwner.Attempts {
         this.rows = parts.table().events();
         this.warnings = new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1));
         this.methods = new RunningMethods(parts);
-        this.slots = parts.type().sharesSlots()
-                ? reception.listenerSlots(parts.transactions().pool())
-                : null;
         this.delivery = new EventDelivery(parts, reception, methods);
         this.batch = BATCH + parts.type().concurrency();
         this.failedOverAt = reception.failedOverAt();
@@ -222,6 +215,7 @@ final class EventQueue implements QueueOwner.Attempts {
     }
 
     private boolean hasSlot() {
+        ListenerSlots slots = parts.slots();
         if (slots != null && nextSlot == null) {
             nextSlot = slots.request(parts.name(), () -> change(() -> {}));
         }

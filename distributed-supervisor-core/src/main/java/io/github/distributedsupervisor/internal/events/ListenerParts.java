@@ -6,13 +6,16 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transactions.DurableListener;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Transactions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one instance of a listener's child works with.
  *
  * @param threads runs its methods and statements
+ * @param slots null when the application has chosen the concurrency
  */
 record ListenerParts(
         String name,
@@ -22,7 +25,8 @@ record ListenerParts(
         ProcessOwner host,
         Transactions transactions,
         MessageTable table,
-        Timer threads) {
+        Timer threads,
+        @Nullable ListenerSlots slots) {
 
     DurableListener listener() {
         return type.listener();

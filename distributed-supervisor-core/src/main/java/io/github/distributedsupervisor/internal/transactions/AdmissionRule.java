@@ -107,6 +107,10 @@ public final class AdmissionRule<T> {
         return group == null ? 0 : group.waiting.size();
     }
 
+    int waiting() {
+        return groups.values().stream().mapToInt(group -> group.waiting.size()).sum();
+    }
+
     public boolean hasRoom(String name) {
         return Objects.requireNonNullElseGet(groups.get(name), () -> new Group(name))
                 .hasRoom();

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentEvent {
 
     private static final ThreadLocal<@Nullable String> ID = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable ServiceTransactions> SERVICES = new ThreadLocal<>();
 
     private CurrentEvent() {}
 
@@ -22,11 +23,20 @@ public final class CurrentEvent {
                 : Optional.empty();
     }
 
-    public static @Nullable Object during(String id, Transactions.Code code) throws Throwable {
+    /** Empty unless the transactions that this thread begins are bounded. */
+    public static Optional<ServiceTransactions> services() {
+        return Optional.ofNullable(SERVICES.get());
+    }
+
+    public static @Nullable Object during(String id, @Nullable ServiceTransactions services, Transactions.Code code)
+            throws Throwable {
         ID.set(id);
+        SERVICES.set(services);
         try {
             return code.run();
         } finally {
+            services().ifPresent(ServiceTransactions::release); // Spring does not report each end
+            SERVICES.remove();
             ID.remove();
         }
     }

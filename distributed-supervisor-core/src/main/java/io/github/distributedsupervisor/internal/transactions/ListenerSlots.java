@@ -23,6 +23,7 @@ public final class ListenerSlots {
     private final Timer timer;
     private final Time time;
     private final Permits permits;
+    private final Permits transactions;
 
     // guarded by this object
     private final Map<Slot, Long> heldSince = new LinkedHashMap<>();
@@ -35,7 +36,14 @@ public final class ListenerSlots {
         this.time = time;
         int shared = Math.max(1, pool.size() / 2);
         int reserve = pool.size() - shared > 1 ? 1 : 0; // for a listener that has none
-        this.permits = new Permits(new AdmissionRule.Limits(shared, any -> shared, any -> reserve));
+        AdmissionRule.Limits limits = new AdmissionRule.Limits(shared, any -> shared, any -> reserve);
+        this.permits = new Permits(limits);
+        this.transactions = new Permits(limits);
+    }
+
+    /** Applies the same bound to the transactions of an attempt, which may begin after it has given up its slot. */
+    public ServiceTransactions transactionsOf(String listener) {
+        return new ServiceTransactions(transactions, listener);
     }
 
     /** Asks for a slot. If it is not granted at once, the timer runs the action when it is. */
@@ -67,7 +75,7 @@ public final class ListenerSlots {
         planCheck();
         if (pool.isIdle()) {
             free(CHECK_MILLIS, Integer.MAX_VALUE);
-        } else if (pool.hasRoom()) {
+        } else if (pool.hasRoom() && transactions.waiting() < pool.size()) {
             free(SLOW_MILLIS, 1);
         }
     }

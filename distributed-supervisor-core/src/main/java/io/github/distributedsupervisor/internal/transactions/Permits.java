@@ -53,6 +53,10 @@ public final class Permits {
         return rule.waiting(group);
     }
 
+    synchronized int waiting() {
+        return rule.waiting();
+    }
+
     public synchronized boolean hasRoom(String group) {
         return rule.hasRoom(group);
     }

@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.EmptyResultDataAccessException;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.Assert;
+import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.server.ResponseStatusException;
 
 /** A failed turn of an entity rolls back, and delays no other. */
@@ -65,6 +69,22 @@ abstract class EntityCases extends RunningPlant {
 
         assertThat(machine.incarnation()).isEqualTo(before);
         assertThat(log).contains("entity 'machine:" + id + "' has rolled back its method check", "Assert.isTrue");
+    }
+
+    @Test
+    void theExceptionOfARestClientKeepsItsClassAndItsResponse() {
+        HttpHeaders headers = new HttpHeaders();
+        headers.set("Content-Type", "text/plain;charset=ISO-8859-1");
+        Charset latin = StandardCharsets.ISO_8859_1;
+        Exception failure =
+                HttpClientErrorException.create(HttpStatus.NOT_FOUND, "gone", headers, "é".getBytes(latin), latin);
+
+        assertThatThrownBy(() -> machine.plain(throwing(failure)))
+                .hasMessage(failure.getMessage())
+                .isInstanceOfSatisfying(HttpClientErrorException.NotFound.class, copy -> {
+                    assertThat(copy.getStatusCode()).isEqualTo(HttpStatus.NOT_FOUND);
+                    assertThat(copy.getResponseBodyAsString()).isEqualTo("é");
+                });
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.security.access.AccessDeniedException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A failed, slow or hanging event delays no other work. */
@@ -88,6 +91,31 @@ abstract class ListenerCases extends EntityCases {
         assertThat(seen.stream().sorted().toList().get(seen.size() / 2))
                 .as("the median of the attempts that want a connection")
                 .isLessThan(bean(HikariDataSource.class).getMaximumPoolSize());
+    }
+
+    @Test
+    void attemptsThatReturnFromTheirProviderTogetherLeaveConnectionsEvenToAnInnerTransaction() {
+        TransactionTemplate transaction = new TransactionTemplate(bean(PlatformTransactionManager.class));
+        transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        CountDownLatch provider = new CountDownLatch(3 * Crowd.LISTENERS);
+        AtomicInteger open = new AtomicInteger();
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        String providerThenService = step(() -> {
+            provider.countDown();
+            provider.await();
+            transaction.executeWithoutResult(outer -> {
+                seen.add(open.incrementAndGet());
+                LockSupport.parkNanos(100_000_000);
+                transaction.executeWithoutResult(audit -> insert());
+                open.decrementAndGet();
+            });
+        });
+
+        IntStream.range(0, 3).forEach(i -> publish(new Crowd.ToAll(providerThenService)));
+
+        cluster.awaitMessages();
+        assertThat(seen).allMatch(transactions -> transactions <= 6);
+        assertThat(rows()).isEqualTo(3 * Crowd.LISTENERS);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.transactions;
 
+import io.github.distributedsupervisor.internal.transactions.CurrentEvent;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Tells the library when a transaction manager of the application has begun a transaction, or is about to commit one. */
+/** Tells the library when a transaction manager of the application begins, commits or ends a transaction. */
 public record ManagerListener(ConfigurableTransactionManager manager) implements TransactionExecutionListener {
 
     /** Called at the start, before anything can be sent. */
@@ -30,6 +31,7 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
+        CurrentEvent.services().ifPresent(services -> services.begins(transaction));
         SkippedCleanup.begins(transaction);
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             Sends.forgetLast();
@@ -38,7 +40,9 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        if (failure == null && transaction.isNewTransaction()) {
+        if (failure != null) {
+            ended(transaction);
+        } else if (transaction.isNewTransaction()) {
             LatestReads.begun(manager, transaction);
             if (hasSynchronizations(transaction) && !transaction.isReadOnly()) {
                 Sends.current().begunBy(manager);
@@ -60,5 +64,19 @@ public record ManagerListener(ConfigurableTransactionManager manager) implements
             Sends.current().commitBegins(manager);
             TurnTransaction.commitBegins(transaction);
         }
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        ended(transaction);
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        ended(transaction);
+    }
+
+    private static void ended(TransactionExecution transaction) {
+        CurrentEvent.services().ifPresent(services -> services.ended(transaction));
     }
 }

@@ -22,7 +22,8 @@ public record StatusForm<E extends ErrorResponseException>(Class<E> type) implem
 
     public static void registerWith(DistributedSupervisorBuilder builder) {
         builder.exceptionForm(new StatusForm<>(ResponseStatusException.class))
-                .exceptionForm(new StatusForm<>(ErrorResponseException.class));
+                .exceptionForm(new StatusForm<>(ErrorResponseException.class))
+                .exceptionForm(new ResponseForm());
     }
 
     @Override

@@ -34,6 +34,7 @@ import org.springframework.util.unit.DataUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Which declared types of an event fail the start. */
+@SuppressWarnings("ArrayRecordComponent") // only the declared types of the records are used
 class DeclaredPayloadsIT {
 
     private final DefaultCodec codec =

@@ -27,6 +27,7 @@ import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.ChildProbe;
 import io.github.distributedsupervisor.test.TestSupervisor;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -186,7 +187,7 @@ class PayloadsIT {
                 new Hidden(null),
                 new Filled(),
                 new Restored("a"),
-                new Date(5),
+                Date.from(Instant.EPOCH),
                 Locale.ITALY);
     }
 
