@@ -450,6 +450,7 @@
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <systemPropertyVariables>
                 <logging.level.root>error</logging.level.root>
+                <logging.level.io.github.distributedsupervisor.internal.transactions>warn</logging.level.io.github.distributedsupervisor.internal.transactions>
                 <logging.level.io.github.distributedsupervisor.boot>warn</logging.level.io.github.distributedsupervisor.boot>
               </systemPropertyVariables>
             </configuration>

@@ -37,8 +37,8 @@ public enum Defaults {
     V0_5("v0.5"),
 
     /**
-     * Recommended. In addition to {@link #V0_5}, a failure harms only its own work, and a program that would lose data silently is
-     * refused. The page {@code docs/older-set-ups.md} lists each difference.
+     * Recommended. In addition to {@link #V0_5}, a failure harms only its own work, and a program that would lose
+     * data silently is refused. The page {@code docs/older-set-ups.md} lists each difference.
      *
      * @since 0.6.0
      */

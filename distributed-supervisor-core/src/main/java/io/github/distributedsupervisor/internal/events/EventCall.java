@@ -121,7 +121,9 @@ final class EventCall implements Transaction.Steps {
 
     private @Nullable Throwable withAdvice() {
         ListenerSlots slots = parts.slots();
-        ServiceTransactions services = slots == null || boundary != null ? null : slots.transactionsOf(parts.name());
+        ServiceTransactions services = slots == null || boundary != null
+                ? null
+                : new ServiceTransactions(slots.transactions(), MessageTable.typeOf(parts.name()));
         Transactions.Code method = () -> CurrentEvent.during(
                 content.key().toString(), services, () -> parts.listener().invoke(target.bean(), value));
         try {

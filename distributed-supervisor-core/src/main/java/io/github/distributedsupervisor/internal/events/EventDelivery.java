@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.support.FatalError;
 import io.github.distributedsupervisor.internal.support.LimitedWarnings;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transactions.EventRows;
+import io.github.distributedsupervisor.internal.transactions.ListenerSlots;
 import io.github.distributedsupervisor.internal.transactions.MessageFailure;
 import io.github.distributedsupervisor.internal.transactions.MessageTable;
 import io.github.distributedsupervisor.internal.transactions.Permits;
@@ -127,19 +128,27 @@ final class EventDelivery {
             EventCall call = new EventCall(parts, event, content, value);
             Permits connections = call.connections();
             long askedAt = parts.time().nanos();
-            return connections == null
-                    ? run(event, call, losses)
-                    : holding(
-                            granted -> connections.permit(MessageTable.typeOf(parts.name()), permit -> granted.run()),
-                            this::warnOfPool,
-                            () -> isLate(askedAt) ? Result.UNCHANGED : run(event, call, losses));
+            if (connections == null) {
+                return run(event, call, losses);
+            }
+            Supplier<Result> withConnection =
+                    () -> sharing(connections, () -> isLate(askedAt) ? Result.UNCHANGED : run(event, call, losses));
+            ListenerSlots slots = parts.slots();
+            return slots == null ? withConnection.get() : sharing(slots.transactions(), withConnection);
         } finally {
             leaveContext.run();
         }
     }
 
+    private Result sharing(Permits pool, Supplier<Result> work) {
+        return holding(
+                granted -> pool.permit(MessageTable.typeOf(parts.name()), permit -> granted.run()),
+                this::warnOfPool,
+                work);
+    }
+
     private void warnOfPool() {
-        warnings.warn(parts.subject() + " has waited 10 s for a connection, because other transactional listeners or"
+        warnings.warn(parts.subject() + " has waited 10 s for a connection, because other listeners or"
                 + " entities hold their half of the pool. Call slow systems outside transactions, or enlarge the pool");
     }
 

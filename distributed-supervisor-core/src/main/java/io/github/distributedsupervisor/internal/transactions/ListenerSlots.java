@@ -41,9 +41,9 @@ public final class ListenerSlots {
         this.transactions = new Permits(limits);
     }
 
-    /** Applies the same bound to the transactions of an attempt, which may begin after it has given up its slot. */
-    public ServiceTransactions transactionsOf(String listener) {
-        return new ServiceTransactions(transactions, listener);
+    /** The same bound for the transactions of attempts, which may begin after these have given up their slots. */
+    public Permits transactions() {
+        return transactions;
     }
 
     /** Asks for a slot. If it is not granted at once, the timer runs the action when it is. */
@@ -73,9 +73,12 @@ public final class ListenerSlots {
     private synchronized void check() {
         checkIsPlanned = false;
         planCheck();
+        if (transactions.waiting() >= pool.size()) {
+            return; // further attempts would only make that queue longer
+        }
         if (pool.isIdle()) {
             free(CHECK_MILLIS, Integer.MAX_VALUE);
-        } else if (pool.hasRoom() && transactions.waiting() < pool.size()) {
+        } else if (pool.hasRoom()) {
             free(SLOW_MILLIS, 1);
         }
     }

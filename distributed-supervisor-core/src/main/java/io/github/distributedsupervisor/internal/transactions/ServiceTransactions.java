@@ -18,7 +18,7 @@ public final class ServiceTransactions {
     private @Nullable Object outermost;
     private Permits.@Nullable Permit held;
 
-    ServiceTransactions(Permits permits, String listener) {
+    public ServiceTransactions(Permits permits, String listener) {
         this.permits = permits;
         this.listener = listener;
     }

@@ -97,25 +97,33 @@ abstract class ListenerCases extends EntityCases {
     void attemptsThatReturnFromTheirProviderTogetherLeaveConnectionsEvenToAnInnerTransaction() {
         TransactionTemplate transaction = new TransactionTemplate(bean(PlatformTransactionManager.class));
         transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        CountDownLatch provider = new CountDownLatch(3 * Crowd.LISTENERS);
+        CountDownLatch provider = new CountDownLatch(3 * Crowd.LISTENERS + 3);
         AtomicInteger open = new AtomicInteger();
         List<Integer> seen = new CopyOnWriteArrayList<>();
+        Runnable service = () -> {
+            seen.add(open.incrementAndGet());
+            LockSupport.parkNanos(100_000_000);
+            transaction.executeWithoutResult(audit -> insert());
+            open.decrementAndGet();
+        };
         String providerThenService = step(() -> {
             provider.countDown();
             provider.await();
-            transaction.executeWithoutResult(outer -> {
-                seen.add(open.incrementAndGet());
-                LockSupport.parkNanos(100_000_000);
-                transaction.executeWithoutResult(audit -> insert());
-                open.decrementAndGet();
-            });
+            transaction.executeWithoutResult(outer -> service.run());
         });
 
         IntStream.range(0, 3).forEach(i -> publish(new Crowd.ToAll(providerThenService)));
+        await().until(() -> provider.getCount() == 3);
+        IntStream.range(0, 3)
+                .forEach(i -> publish("required", step(() -> {
+                    provider.countDown();
+                    provider.await();
+                    service.run();
+                })));
 
         cluster.awaitMessages();
         assertThat(seen).allMatch(transactions -> transactions <= 6);
-        assertThat(rows()).isEqualTo(3 * Crowd.LISTENERS);
+        assertThat(rows()).isEqualTo(3 * Crowd.LISTENERS + 3);
     }
 
     @Test

@@ -55,12 +55,8 @@ abstract class RunningPlant {
                         "messages.initial-delay=10ms",
                         "messages.types.tuned.timeout=300ms")
                 .map(each -> "distributed-supervisor." + each);
-        Stream<String> logs = Stream.of("host", "child")
-                .map(each -> "logging.level.io.github.distributedsupervisor.internal." + each + "=info");
         cluster = Clusters.start(
-                Plant.class,
-                1,
-                Stream.concat(database().stream(), Stream.concat(own, logs)).toList());
+                Plant.class, 1, Stream.concat(database().stream(), own).toList());
         bean(JdbcTemplate.class).execute("create table if not exists plant_row (subject varchar(99))");
     }
 

@@ -9,13 +9,30 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 
 /** Adds the cases that need a server's idle limit, or half a minute. */
 @EnabledIf(Clusters.HAS_SERVER)
 class ServerContainmentIT extends ContainmentTest {
+
+    private static final String CORE = "io.github.distributedsupervisor.internal";
+
+    /** Shows the warnings of the core, which the Maven profile of these tests hides. */
+    @BeforeEach
+    void showWarnings() {
+        bean(LoggingSystem.class).setLogLevel(CORE, LogLevel.WARN);
+    }
+
+    @AfterEach
+    void hideWarnings() {
+        bean(LoggingSystem.class).setLogLevel(CORE, null);
+    }
 
     @Override
     List<String> database() {

@@ -1,8 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.web;
 
 import io.github.distributedsupervisor.spi.ExceptionForm;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,9 +20,8 @@ final class ResponseForm implements ExceptionForm<RestClientResponseException> {
 
     @Override
     public Object describe(RestClientResponseException exception, Predicate<Object> sendable) {
-        Map<String, List<String>> headers = new LinkedHashMap<>();
-        Objects.requireNonNullElse(exception.getResponseHeaders(), HttpHeaders.EMPTY)
-                .forEach((name, values) -> headers.put(name, new ArrayList<>(values)));
+        Map<String, List<String>> headers =
+                StatusForm.plain(Objects.requireNonNullElse(exception.getResponseHeaders(), HttpHeaders.EMPTY));
         return new Object[] {
             exception.getStatusCode().value(),
             exception.getStatusText(),

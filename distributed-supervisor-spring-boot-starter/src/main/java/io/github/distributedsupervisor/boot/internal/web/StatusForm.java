@@ -29,8 +29,7 @@ public record StatusForm<E extends ErrorResponseException>(Class<E> type) implem
     @Override
     public Object describe(E exception, Predicate<Object> sendable) {
         ProblemDetail body = exception.getBody();
-        Map<String, List<String>> headers = new LinkedHashMap<>();
-        exception.getHeaders().forEach((name, values) -> headers.put(name, new ArrayList<>(values)));
+        Map<String, List<String>> headers = plain(exception.getHeaders());
         Map<String, @Nullable Object> properties = new LinkedHashMap<>();
         if (body.getProperties() != null) {
             properties.putAll(body.getProperties());
@@ -62,6 +61,12 @@ public record StatusForm<E extends ErrorResponseException>(Class<E> type) implem
         }
         ((Map<String, Object>) parts[5]).forEach(copy.getBody()::setProperty);
         return type.cast(copy);
+    }
+
+    static Map<String, List<String>> plain(HttpHeaders headers) {
+        Map<String, List<String>> plain = new LinkedHashMap<>();
+        headers.forEach((name, values) -> plain.put(name, new ArrayList<>(values)));
+        return plain;
     }
 
     /** Only a subclass can have headers. */
